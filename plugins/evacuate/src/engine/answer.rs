@@ -4,7 +4,7 @@ use super::{
     State,
     event::{Millis, Note, Reply, RequestId},
     human,
-    pods::{Blocked, Key, Progress},
+    pods::{Admission, Blocked, Key, Progress},
     reply::Answer,
 };
 use crate::{
@@ -26,7 +26,7 @@ impl State {
             return;
         }
         if verb != Verb::Delete {
-            self.note_denial(key, reply);
+            self.note_admission(key, reply);
         }
         let text = reply.text();
         match reply {
@@ -62,14 +62,16 @@ impl State {
         }
     }
 
-    /// Webhooks and policies are asked before budgets: if a budget refuses, they have allowed the eviction.
-    fn note_denial(&mut self, key: &Key, reply: &Reply) {
-        let allowed = matches!(reply, Reply::OverBudget { .. } | Reply::Overlap(_));
-        if (allowed || reply.is_denial())
-            && let Some(entry) = self.pods.get_mut(key)
-        {
-            entry.denied = !allowed;
-        }
+    fn note_admission(&mut self, key: &Key, reply: &Reply) {
+        let Some(entry) = self.pods.get_mut(key) else { return };
+        entry.admission = match reply {
+            _ if reply.is_denial() => Admission::Denied,
+            // The server asks webhooks and policies before budgets.
+            Reply::OverBudget { .. } | Reply::Overlap(_) => Admission::NotDenied,
+            // A webhook that cannot be called denies nothing, but its earlier denial stays.
+            Reply::Denied(_) if entry.admission == Admission::Unknown => Admission::NotDenied,
+            _ => return,
+        };
     }
 
     fn accepted(&mut self, key: &Key) {

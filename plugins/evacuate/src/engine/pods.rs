@@ -94,6 +94,17 @@ pub struct Blocked {
     pub text: String,
 }
 
+/// What webhooks and policies say about the eviction of a pod. A deletion bypasses them as well as the budget.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Admission {
+    /// No eviction of this pod has reached them yet.
+    #[default]
+    Unknown,
+    /// None has denied the last eviction.
+    NotDenied,
+    Denied,
+}
+
 #[derive(Debug, Clone, Default)]
 pub struct Entry {
     /// As last seen.
@@ -111,8 +122,7 @@ pub struct Entry {
     /// Failed tries since the last progress.
     pub tries: u32,
     pub blocked: Option<Blocked>,
-    /// A webhook or policy has denied its eviction, so it must not be deleted instead.
-    pub denied: bool,
+    pub admission: Admission,
     /// How many reminders were printed about it.
     pub reminders: u32,
     /// The last message about it.

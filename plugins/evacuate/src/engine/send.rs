@@ -8,7 +8,7 @@ use upkeep::report::ObjRef;
 use super::{
     PendingRequest, State,
     event::{Command, Millis, Note},
-    pods::{Key, Progress},
+    pods::{Admission, Key, Progress},
     states::NodeState,
 };
 use crate::{
@@ -110,7 +110,7 @@ impl State {
             [] => self.send(key, self.settings.verb, None, None),
             [budget] => self.evict_under(key, budget),
             _ => match self.deletion_due(key, None) {
-                Some(grace) => self.send(key, Verb::Delete, None, grace),
+                Some(grace) => self.bypass(key, None, grace),
                 None => self.overlapping(key, &budgets),
             },
         }
@@ -125,11 +125,20 @@ impl State {
                 None => self.send(key, self.settings.verb, Some(budget.to_owned()), None),
             }
         } else if let Some(grace) = self.deletion_due(key, Some(budget)) {
-            self.send(key, Verb::Delete, None, grace);
+            self.bypass(key, Some(budget), grace);
         } else if self.probe_due(budget) {
             self.send(key, Verb::Evict, Some(budget.to_owned()), None);
         } else {
             self.withhold(key, budget);
+        }
+    }
+
+    /// Deletes a pod that budgets block. Under a budget without disruptions, only one of its pods is tried at a time. So
+    /// this one may need an eviction first, which shows whether a webhook denies it.
+    fn bypass(&mut self, key: &Key, budget: Option<&str>, grace: Option<i64>) {
+        match self.pods.get(key).map(|entry| entry.admission) {
+            Some(Admission::NotDenied) => self.send(key, Verb::Delete, None, grace),
+            _ => self.send(key, Verb::Evict, budget.map(str::to_owned), None),
         }
     }
 
@@ -194,7 +203,7 @@ impl State {
         let OnBlocked::DeleteAfter(patience) = self.settings.options.on_blocked else {
             return None;
         };
-        let entry = self.pods.get(key).filter(|entry| !entry.denied)?;
+        let entry = self.pods.get(key).filter(|e| e.admission != Admission::Denied)?;
         let since = entry.blocked.as_ref()?.since;
         let ledger = budget.and_then(|b| self.ledgers.get(b));
         let progress = ledger.and_then(|l| l.accepted_at).unwrap_or(Millis::MIN);

@@ -192,11 +192,11 @@ fn deleted(settings: Settings) -> (Script, String) {
         if let Some(line) = asked.into_iter().find(|line| line.starts_with("delete")) {
             return (script, line);
         }
-        if script.calls.contains_key("evict u1") {
-            script.reply("evict u1", over_budget());
-        }
         assert!(script.state.outcome().is_none(), "never");
-        asked = script.pass(100);
+        asked = match script.calls.contains_key("evict u1") {
+            true => script.reply("evict u1", over_budget()),
+            false => script.pass(100),
+        };
     }
 }
 
@@ -220,6 +220,25 @@ fn p11_never_deleted_while_a_webhook_denies_the_eviction() {
         assert!(!asked.iter().any(|line| line.starts_with("delete")), "{asked:?}");
     }
     panic!("the eviction was not tried again");
+}
+
+/// A webhook can protect one pod of a budget, such as the primary of a database.
+#[test]
+fn p11_each_pod_is_evicted_before_it_is_deleted() {
+    let settings = asked_for(|options| options.on_blocked = OnBlocked::DeleteAfter(5_000));
+    let (mut script, _) = Script::listed(settings, Some(shut()), vec![pod("u1", NODE), pod("u2", NODE)]);
+    let denial = Reply::Denied("admission webhook \"x\" denied the request: no".into());
+    let mut asked = Vec::new();
+    for _ in 0..60 {
+        asked.extend(script.pass(1_000));
+        for (eviction, reply) in [("evict u1", over_budget()), ("evict u2", denial.clone())] {
+            if script.calls.contains_key(eviction) {
+                asked.extend(script.reply(eviction, reply));
+            }
+        }
+    }
+    asked.retain(|line| line.starts_with("delete"));
+    assert_eq!(asked, ["delete u1"]);
 }
 
 #[test]

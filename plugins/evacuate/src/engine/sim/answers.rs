@@ -103,9 +103,12 @@ impl World {
         if let Some(b) = budget {
             self.under[b].answered(uid, &reply);
         }
-        if reply == Reply::Accepted {
-            self.accepted.insert(uid.to_owned());
-        }
+        match reply {
+            Reply::Accepted => self.accepted.insert(uid.to_owned()),
+            Reply::OverBudget { .. } => self.admitted.insert(uid.to_owned()),
+            Reply::Denied(_) if counted => self.admitted.remove(uid),
+            _ => false,
+        };
         reply
     }
 

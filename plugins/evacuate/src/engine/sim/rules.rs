@@ -65,6 +65,9 @@ impl World {
             if let Command::Follow { node, .. } = &command {
                 self.check_removal(node)?;
             }
+            if let Command::Delete { pod, .. } = &command {
+                self.check_admitted(&pod.uid)?;
+            }
             if let Command::Evict { pod, .. } | Command::Delete { pod, .. } = &command {
                 let again = matches!(command, Command::Delete { grace: Some(0), .. });
                 self.check_move(&pod.uid, again)?;
@@ -72,6 +75,18 @@ impl World {
             self.open.push(Open { call, command });
         }
         Ok(())
+    }
+
+    /// A deletion bypasses webhooks. Only on a machine that is off, they have nothing to protect.
+    fn check_admitted(&self, uid: &str) -> Result<(), TestCaseError> {
+        let runs = self
+            .pods
+            .get(uid)
+            .is_some_and(|sim| !self.off.contains_key(&sim.pod.node));
+        match runs && !self.admitted.contains(uid) {
+            true => fail(format!("{uid} is deleted, and a webhook may deny its eviction")),
+            false => Ok(()),
+        }
     }
 
     fn check_move(&mut self, uid: &str, again: bool) -> Result<(), TestCaseError> {

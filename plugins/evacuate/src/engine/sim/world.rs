@@ -61,6 +61,8 @@ pub struct World {
     /// Nodes that the engine has seen as cordoned since it watches them.
     pub watched: BTreeSet<String>,
     pub accepted: BTreeSet<String>,
+    /// Pods whose last eviction only a budget has refused.
+    pub admitted: BTreeSet<String>,
     pub asked_without_answer: BTreeSet<String>,
     pub under: Vec<Under>,
     pub last_list: BTreeMap<String, usize>,
@@ -92,6 +94,7 @@ impl World {
             cordoned: BTreeSet::new(),
             watched: BTreeSet::new(),
             accepted: BTreeSet::new(),
+            admitted: BTreeSet::new(),
             asked_without_answer: BTreeSet::new(),
             under: (0..shape.budgets).map(|_| Under::new()).collect(),
             last_list: BTreeMap::new(),
