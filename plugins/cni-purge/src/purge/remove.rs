@@ -1,6 +1,6 @@
 //! The changes, in order: nodes, API objects, and then the wait for kubelets.
 
-use std::{cell::Cell, collections::BTreeSet};
+use std::cell::Cell;
 
 use futures::future::join_all;
 use tokio::sync::{OnceCell, Semaphore};
@@ -12,10 +12,7 @@ use crate::{
     act::{self, Cleaner},
     decide::{
         gates::cluster_refusals,
-        removal::{
-            SANDBOXES,
-            outcome::{ObjectLeft, Outcome, Report},
-        },
+        removal::outcome::{ObjectLeft, Outcome, Report},
     },
     facts::Objects,
     gather,
@@ -74,13 +71,7 @@ impl Run<'_> {
 
     /// Waits until kubelets have deleted the pods that could not stop. Returns those that still exist.
     async fn hung_pods(&self, outcomes: &[Outcome], signal: &Cell<Option<Exit>>) -> Vec<ObjectLeft> {
-        let mut ended = self.preview.refused.iter().chain(outcomes);
-        let mut has_sandboxes = |node: &str| ended.any(|end| end.node == node && end.left.contains_key(SANDBOXES));
-        let hung = self.removal.cluster.pod_errors.iter().filter(|error| error.is_stopping);
-        let hung = hung
-            .filter(|error| !has_sandboxes(&error.node))
-            .map(|error| error.uid.as_str());
-        let hung: BTreeSet<&str> = hung.collect();
+        let hung = self.preview.released(outcomes);
         if hung.is_empty() || signal.get().is_some() {
             return Vec::new();
         }

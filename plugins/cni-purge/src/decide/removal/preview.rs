@@ -54,6 +54,8 @@ pub struct Preview {
     pub without_pods: Vec<String>,
     /// Why pods on these nodes cannot stop.
     pub findings: Vec<Finding>,
+    /// The UIDs of the pods that cannot stop, by node. Only of nodes that are clean, or will be cleaned.
+    pub stuck: BTreeMap<String, Vec<String>>,
 }
 
 impl Preview {
@@ -75,6 +77,7 @@ impl Preview {
             node_objects: objects.map(|objects| objects.nodes.clone()).unwrap_or_default(),
             without_pods: Vec::new(),
             findings: Vec::new(),
+            stuck: BTreeMap::new(),
         };
         for machine in machines {
             let local = machine.local.as_ref().ok().filter(|local| local.is_root);
@@ -109,8 +112,32 @@ impl Preview {
             let is_here = |node: &String| here.contains(&node.as_str());
             findings.retain(|found| STUCK.contains(&found.id) && found.nodes.iter().any(is_here));
             preview.findings = findings;
+            preview.stuck = preview.stuck_pods(machines, removal.cluster);
         }
         preview
+    }
+
+    /// Also on nodes that are clean: an interrupted run can have removed their sandboxes a moment ago.
+    fn stuck_pods(&self, machines: &[Machine], cluster: &Cluster) -> BTreeMap<String, Vec<String>> {
+        let mut nodes: BTreeSet<&str> = machines.iter().map(|machine| machine.node.as_str()).collect();
+        for node in self.not_clean(&[]) {
+            nodes.remove(node);
+        }
+        let mut stuck: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for error in &cluster.pod_errors {
+            if error.is_stopping && nodes.contains(error.node.as_str()) {
+                stuck.entry(error.node.clone()).or_default().push(error.uid.clone());
+            }
+        }
+        stuck
+    }
+
+    /// The UIDs of the pods that could not stop, and that kubelet can delete after the removal.
+    pub fn released(&self, outcomes: &[Outcome]) -> BTreeSet<&str> {
+        let with_sandboxes = outcomes.iter().filter(|outcome| outcome.left.contains_key(SANDBOXES));
+        let with_sandboxes: BTreeSet<&String> = with_sandboxes.map(|outcome| &outcome.node).collect();
+        let released = self.stuck.iter().filter(|(node, _)| !with_sandboxes.contains(node));
+        released.flat_map(|(_, uids)| uids).map(String::as_str).collect()
     }
 
     /// Why nodes refuse. Nodes with the same reason share it.

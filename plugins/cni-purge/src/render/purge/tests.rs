@@ -67,6 +67,7 @@ fn preview() -> Preview {
         },
         node_objects: ["cp1", "cp2"].map(residue).to_vec(),
         without_pods: Vec::new(),
+        stuck: BTreeMap::new(),
         findings: vec![Finding::new(
             "C09",
             Level::Warn,
