@@ -200,6 +200,35 @@ fn hosts_and_connections_fail_at_every_step() {
     bed.purge(&["--nodes-only"]).expect(0).says("nothing of Calico is left");
 }
 
+/// A node finishes the step that it has begun, and no node begins another one.
+#[test]
+fn an_interrupted_removal_begins_no_step() {
+    let Some(bed) = Bed::start(2) else {
+        return;
+    };
+    let [saving, deleting] = [1, 2].map(|number| bed.hosts.host(number));
+    let before = state(saving);
+    fail(saving, "tar", "*", "1", HOLD);
+    fail(deleting, "ipset", "-exist -", "1", HOLD);
+    let mut command = bed.begin("--nodes-only");
+    wait_for("each host to be at its step", DEFAULT_TIMEOUT, || {
+        assert!(command.is_running(), "{}", command.said());
+        (faults(saving) == 1 && faults(deleting) == 1).then_some(())
+    });
+    command.signal("INT");
+    command.wait_for("interrupted: finishing what has begun");
+    [saving, deleting].into_iter().for_each(release);
+    command
+        .finish()
+        .expect(130)
+        .says("node/cp1 still has ")
+        .says("hint: re-run the same command to continue")
+        .says("node/cp2 cleaned");
+    assert_state(saving, &before);
+    bed.purge(&["--nodes-only"]).expect(0).says("node/cp1 cleaned");
+    bed.assert_clean();
+}
+
 /// A command is killed while each host is at another step. Then two remove the rest at the same time, and the API server
 /// ends or restarts meanwhile.
 #[test]

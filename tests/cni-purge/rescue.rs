@@ -1,7 +1,9 @@
 //! `--rescue`: Calico was deleted while pods were running, so that none of them can stop.
 
+use std::process::Command;
+
 use serde_json::{Value, json};
-use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, TestHost, wait_for};
+use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, TestHost, wait_for};
 
 use crate::{
     faults::{HOLD, fail, faults, release},
@@ -174,10 +176,13 @@ fn policies_of_users_are_named_before_they_are_deleted() {
         },
     }));
     let kind = "crd.projectcalico.org/v1/GlobalNetworkPolicy";
+    // Without quotes, kubectl would read `on` as a boolean.
+    let spec = json!({"order": 100, "selector": "on"});
     cluster.create(json!({
         "apiVersion": "crd.projectcalico.org/v1",
         "kind": "GlobalNetworkPolicy",
         "metadata": {"name": "default-deny"},
+        "spec": spec,
     }));
 
     let login = [bed.flags(), bed.addresses()].concat();
@@ -189,9 +194,19 @@ fn policies_of_users_are_named_before_they_are_deleted() {
     assert_eq!(seen["exitCode"], 3);
     assert!(cluster.get(kind, "", "default-deny").is_some());
 
-    rescue(&["--yes"]).expect(0).says(&format!(
+    let seen = rescue(&["--yes", "-o", "json"]).expect(0);
+    seen.says(&format!(
         "this also deletes policies of users, after a backup: {policy}"
     ));
     let resources = cluster.list("apiextensions.k8s.io/v1/CustomResourceDefinition", "", "");
     assert_eq!(resources, Vec::<Value>::new());
+
+    // kubectl can only create the policy when the API server serves its definition again.
+    let backup = seen.json()["backup"].as_str().unwrap().to_owned();
+    wait_for("kubectl to apply the backup", DEFAULT_TIMEOUT, || {
+        let mut apply = Command::new(cluster.kubectl());
+        apply.envs(cluster.env()).args(["apply", "-f", &backup]);
+        (Ran::to_the_end(apply, DEFAULT_TIMEOUT).code == Some(0)).then_some(())
+    });
+    assert_eq!(cluster.get(kind, "", "default-deny").unwrap()["spec"], spec);
 }

@@ -243,6 +243,7 @@ if [ "${1:-}" != gate ]; then
 	install_tool ip iproute2 "connect to hosts"
 	install_tool iptables-nft iptables "need a CNI on hosts"
 	install_tool ipset ipset "need a CNI on hosts"
+	install_tool busybox busybox "run the scripts for nodes with its shell"
 fi
 hosts=
 takes="the first build takes 15 to 20 minutes on 2 cores"

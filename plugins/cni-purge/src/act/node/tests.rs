@@ -12,6 +12,7 @@ use std::{
 use tempfile::TempDir;
 
 use super::*;
+use crate::gather::node::tests::shells;
 
 /// Starts a script as a node does, in a process group of its own.
 fn start(shell: &str, script: &str, input: &[u8]) -> Child {
@@ -34,12 +35,6 @@ fn start(shell: &str, script: &str, input: &[u8]) -> Child {
 /// Runs a script to its end.
 pub fn sh(shell: &str, script: &str, input: &[u8]) -> Output {
     start(shell, script, input).wait_with_output().unwrap()
-}
-
-fn shells() -> Vec<&'static str> {
-    let mut shells = vec!["sh", "bash", "busybox sh"];
-    shells.retain(|shell| *shell != "busybox sh" || Command::new("busybox").output().is_ok());
-    shells
 }
 
 /// A node that has its files in a folder.

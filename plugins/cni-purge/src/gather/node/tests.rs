@@ -8,6 +8,13 @@ use std::{
 use super::*;
 use crate::facts::Local;
 
+/// The shells that nodes have, as far as this machine has them.
+pub fn shells() -> Vec<&'static str> {
+    let mut shells = vec!["sh", "bash", "busybox sh"];
+    shells.retain(|shell| *shell != "busybox sh" || Command::new("busybox").output().is_ok());
+    shells
+}
+
 /// Runs a script as `ssh` does, with `LC_ALL=C`.
 pub(super) fn run(shell: &str, script: &str, input: &str) -> Vec<u8> {
     let mut words = shell.split(' ');
@@ -48,7 +55,7 @@ fn the_script_reads_this_machine() {
     program.arg("copy").current_dir(folder.path()).stdin(Stdio::piped());
     let mut program = program.spawn().unwrap();
 
-    for shell in ["sh", "bash"] {
+    for shell in shells() {
         let local = parse::local(&run(shell, TEXT, &input));
         assert!(!local.unread.contains_key("everything"), "{shell}");
         assert_eq!(local.ssh_address.as_deref(), Some("10.0.0.1"));
