@@ -145,7 +145,7 @@ fn main() {
     let now = Tool::Evacuate(&evacuate);
     let ours: Vec<Tool> = before.as_deref().map(Tool::Before).into_iter().chain([now]).collect();
     let all = match before {
-        Some(_) => ours.clone(),
+        Some(_) => [&ours[..], &[Tool::Floor]].concat(),
         None => vec![Tool::Drain, now, Tool::Floor],
     };
     let load = |title, nodes, pods, budget: Option<&'static str>| Load {
