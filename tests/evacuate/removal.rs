@@ -223,7 +223,7 @@ fn b36_a_node_with_a_finalizer_is_not_called_removed() {
     error: node/b36f-a is drained, but was not deleted: its deletion cannot be undone, and waits for its finalizers: example.com/machine
     b36f-a: drained, but not deleted in TIME; 0 pods gone
       hint: find out which controller removes these finalizers; the node is deleted when they are removed
-    Note: saved in SAVED; its deletion has started, but is not complete: b36f-a
+    Note: saved in SAVED, and still being deleted: b36f-a
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     ");

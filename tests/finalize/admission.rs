@@ -212,7 +212,7 @@ fn s51_a_policy_that_keeps_the_namespace() {
     namespace/s51 is not being deleted
     * DELETE is denied by ValidatingAdmissionPolicy s51-keep (binding s51-binding)
         ValidatingAdmissionPolicy s51-keep (binding s51-binding): alive (it responds: the denial is intentional)
-        kept
+        its message: kept
         holds namespace/s51
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- exit Some(0)
@@ -222,7 +222,7 @@ fn s51_a_policy_that_keeps_the_namespace() {
     namespace/s51 is not being deleted
     * DELETE is denied by ValidatingAdmissionPolicy s51-keep (binding s51-binding)
         ValidatingAdmissionPolicy s51-keep (binding s51-binding): alive (it responds: the denial is intentional)
-        kept
+        its message: kept
         holds namespace/s51
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     error: the deletion of namespace/s51 was not requested; nothing was changed

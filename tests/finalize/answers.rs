@@ -60,7 +60,7 @@ fn a_webhook_that_says_no_is_kept() {
     namespace/denied has been Terminating for TIME: 1 cause holds it
     * DELETE is denied by webhook guard.example.com
         webhook guard.example.com: alive (it responds: the denial is intentional)
-        Bewahrt wird, was wir brauchen
+        its message: Bewahrt wird, was wir brauchen
         holds configmap denied/kube-root-ca.crt, configmap denied/wanted
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- stderr
@@ -98,7 +98,7 @@ fn a_webhook_that_says_no_in_the_words_of_the_server() {
     namespace/worded has been Terminating for TIME: 1 cause holds it
     * DELETE is denied by webhook guard.example.com
         webhook guard.example.com: alive (it responds: the denial is intentional)
-        upstream: failed calling webhook "guard.example.com": it is down
+        its message: upstream: failed calling webhook "guard.example.com": it is down
         holds configmap worded/kube-root-ca.crt, configmap worded/wanted
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- stderr

@@ -66,7 +66,7 @@ fn s02_a_dead_api_holds_every_namespace() {
         holds namespace/s02
         by hand     restore service kube-system/gone and its pods
         by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
-        finalize    [leaves objects behind] remove the namespace although the objects of custom.example.io in it cannot be listed; any that exist are left behind (--leave-behind=custom.example.io)
+        finalize    [leaves objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=custom.example.io: this leaves objects behind
     --- exit Some(0)
@@ -88,7 +88,7 @@ fn s02_a_dead_api_holds_every_namespace() {
         holds namespace/s02
         by hand     restore service kube-system/gone and its pods
         by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
-        finalize    [leaves objects behind] remove the namespace although the objects of custom.example.io in it cannot be listed; any that exist are left behind (--leave-behind=custom.example.io)
+        finalize    [leaves objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
     --- stderr
     error: namespace/s02 is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
@@ -152,7 +152,7 @@ fn s32_what_answers_is_in_the_namespace_itself() {
         holds namespace/s32
         by hand     restore service s32/gone and its pods
         neutralise  delete APIService v1beta1.inside.example.io, because its backend is deleted with the namespace
-        finalize    [leaves objects behind] remove the namespace although the objects of inside.example.io in it cannot be listed; any that exist are left behind (--leave-behind=inside.example.io)
+        finalize    [leaves objects behind] remove the namespace although its inside.example.io cannot be listed; any that exist stay in etcd (--leave-behind=inside.example.io)
       hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
     --- exit Some(0)
     "#);

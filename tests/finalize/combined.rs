@@ -90,7 +90,7 @@ fn five_thousand_objects() {
         owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (each)
+        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (for each object)
       hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
     --- exit Some(0)
     ");

@@ -190,9 +190,9 @@ fn s35_a_dependent_outside_of_the_namespace() {
         owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      blocked: namespace/s35 is deleted in the foreground and waits for storageclass.storage.k8s.io/s35
+      after that: namespace/s35 is deleted in the foreground and waits for storageclass.storage.k8s.io/s35
     the deletion of SOME objects has not started yet
       hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
     --- exit Some(0)

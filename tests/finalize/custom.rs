@@ -91,7 +91,7 @@ fn s28_a_stored_version_that_is_not_there_any_more() {
         request to convert CR from an invalid group/version: s28.example.com/v1alpha1
         holds namespace/s28
         repair      add version v1alpha1 to relics.s28.example.com again, with storage: false
-        finalize    [leaves objects behind] remove the namespace although the objects of relics.s28.example.com in it cannot be listed; any that exist are left behind (--leave-behind=relics.s28.example.com)
+        finalize    [leaves objects behind] remove the namespace although its relics.s28.example.com cannot be listed; any that exist stay in etcd (--leave-behind=relics.s28.example.com)
       hint: re-run with --force-up-to=repair to take all steps up to 'repair' without questions
     --- exit Some(0)
     ");
@@ -129,7 +129,7 @@ fn s19_a_policy_that_somebody_has_made_is_kept() {
     namespace/s19 has been Terminating for TIME: 1 cause holds it
     * DELETE is denied by ValidatingAdmissionPolicy s19-no-delete (binding s19-binding)
         ValidatingAdmissionPolicy s19-no-delete (binding s19-binding): alive (it responds: the denial is intentional)
-        kept
+        its message: kept
         holds configmap s19/a, configmap s19/kube-root-ca.crt
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       hint: only the steps marked 'by hand' above help
@@ -175,9 +175,9 @@ fn s08_a_definition_that_waits_for_its_objects() {
         owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      blocked: customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com waits until its objects are deleted: widget.s08.example.com s08/w
+      after that: customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com waits until its objects are deleted: widget.s08.example.com s08/w
       hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
     --- exit Some(0)
     ");

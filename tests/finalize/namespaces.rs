@@ -129,9 +129,9 @@ fn s12_the_deepest_dependent_is_the_one_that_holds() {
         owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      blocked: configmap s12/owner is deleted in the foreground and waits for configmap s12/child
+      after that: configmap s12/owner is deleted in the foreground and waits for configmap s12/child
       hint: as a last resort, re-run with --force-up-to=strip --namespace=s12: this leaves objects behind
     --- exit Some(0)
     ");

@@ -83,9 +83,9 @@ fn a_claim_that_a_pod_that_has_ended_names() {
     persistentvolumeclaim ended/data has been Terminating for TIME: 1 cause holds it
     * pod ended/done has finished, but still refers to persistentvolumeclaim ended/data
         holds persistentvolumeclaim ended/data
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         evict-user  evict pod ended/done
-      blocked: persistentvolumeclaim ended/data is in use by pod done
+      after that: persistentvolumeclaim ended/data is in use by pod done
       hint: re-run with --force-up-to=evict-user --namespace=ended to take all steps up to 'evict-user' without questions
     --- exit Some(0)
     ");

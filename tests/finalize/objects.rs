@@ -61,10 +61,10 @@ fn s09_a_volume_that_a_pod_uses() {
     persistentvolume/s09 has been Terminating for TIME: 1 cause holds it
     * pod s09/user uses persistentvolumeclaim s09/data
         holds persistentvolumeclaim s09/data
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
-      blocked: persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
-      blocked: persistentvolumeclaim s09/data is in use by pod user
+      after that: persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
+      after that: persistentvolumeclaim s09/data is in use by pod user
       hint: re-run with --force-up-to=evict-user to take all steps up to 'evict-user' without questions
     --- exit Some(0)
     ");
@@ -72,9 +72,9 @@ fn s09_a_volume_that_a_pod_uses() {
     persistentvolumeclaim s09/data has been Terminating for TIME: 1 cause holds it
     * pod s09/user uses persistentvolumeclaim s09/data
         holds persistentvolumeclaim s09/data
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
-      blocked: persistentvolumeclaim s09/data is in use by pod user
+      after that: persistentvolumeclaim s09/data is in use by pod user
     --- stderr
     error: persistentvolumeclaim s09/data is still held; nothing was changed
       hint: re-run with --force-up-to=evict-user --namespace=s09 to take all steps up to 'evict-user' without questions
@@ -182,9 +182,9 @@ fn s23_a_device_that_is_reserved_for_a_pod() {
     resourceclaim.resource.k8s.io s23-device/device has been Terminating for TIME: 1 cause holds it
     * pod s23-device/user uses resourceclaim.resource.k8s.io s23-device/device
         holds resourceclaim.resource.k8s.io s23-device/device
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         evict-user  evict pod s23-device/user; no controller re-creates it, so finalize saves it first
-      blocked: resourceclaim.resource.k8s.io s23-device/device is in use by pod s23-device/user
+      after that: resourceclaim.resource.k8s.io s23-device/device is in use by pod s23-device/user
       hint: re-run with --force-up-to=evict-user --namespace=s23-device to take all steps up to 'evict-user' without questions
     --- exit Some(0)
     ");

@@ -127,7 +127,7 @@ fn s53_pods_of_a_deployment_that_have_a_finalizer() {
     * 3 objects wait for an unknown owner to remove their finalizer example.com/cleanup: pod s53/web-HASH, pod s53/web-HASH, pod s53/web-HASH
         owner unknown
         hint: according to managedFields, kube-controller-manager added the finalizer TIME ago, but does not remove it
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (each)
+        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (for each object)
     the deletion of SOME objects has not started yet
       hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
     --- exit Some(0)

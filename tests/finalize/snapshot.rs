@@ -85,7 +85,7 @@ impl Told {
             _ if line.contains(" has been Terminating for ") => Self::Verdict,
             Self::Verdict if is(&["Note: ", "Warning: "]) => Self::Verdict,
             Self::Verdict | Self::Causes
-                if is(&["* ", "    ", "  blocked: ", "in progress: "]) || line.ends_with(" has not started yet") =>
+                if is(&["* ", "    ", "  after that: ", "in progress: "]) || line.ends_with(" has not started yet") =>
             {
                 Self::Causes
             }

@@ -62,7 +62,7 @@ fn b12_the_deadline_is_exact_and_one_for_all_nodes() {
     error: --timeout expired
     Note: saved in SAVED: b12/first
       hint: 'kubectl apply -f SAVED' restores it
-    Note: saved in SAVED; its deletion has started, but is not complete: b12/second
+    Note: saved in SAVED, and still being deleted: b12/second
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     ");
     let seconds = Duration::from_secs_f64(document["seconds"].as_f64().unwrap());

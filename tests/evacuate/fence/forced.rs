@@ -155,7 +155,7 @@ fn fence_saves_what_it_removes() {
     NODE   REMAINING POD   STATE   REASON
     fence-save-a   fence-save/alone   Terminating   TIME of grace left
     fence-save-a   fence-save/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED; its deletion has started, but is not complete: fence-save/stuck
+    Note: saved in SAVED, and still being deleted: fence-save/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);

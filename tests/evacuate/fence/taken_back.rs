@@ -62,7 +62,7 @@ fn fence_is_lifted_when_the_node_comes_back() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-back-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-back-a   fence-back/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED; its deletion has started, but is not complete: fence-back/stuck
+    Note: saved in SAVED, and still being deleted: fence-back/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -96,7 +96,7 @@ fn fence_is_lifted_when_leases_may_not_be_read_any_more() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-blind-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-blind-a   fence-blind/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED; its deletion has started, but is not complete: fence-blind/stuck
+    Note: saved in SAVED, and still being deleted: fence-blind/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -124,7 +124,7 @@ fn fence_is_lifted_when_the_lease_is_renewed() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-lease-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-lease-a   fence-lease/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED; its deletion has started, but is not complete: fence-lease/stuck
+    Note: saved in SAVED, and still being deleted: fence-lease/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -267,7 +267,7 @@ fn fence_is_lifted_when_the_claim_is_removed() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-claim-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-claim-a   fence-claim/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED; its deletion has started, but is not complete: fence-claim/stuck
+    Note: saved in SAVED, and still being deleted: fence-claim/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -296,7 +296,7 @@ fn fence_whose_taint_somebody_takes_off_ends() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-off-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-off-a   fence-off/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED; its deletion has started, but is not complete: fence-off/stuck
+    Note: saved in SAVED, and still being deleted: fence-off/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);

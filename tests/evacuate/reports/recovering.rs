@@ -311,7 +311,7 @@ fn r03_a_pod_that_is_still_terminating_is_not_called_saved() {
     NODE   REMAINING POD   STATE   REASON
     r03-slow-a   r03-slow/slow   Terminating   TIME of grace left
     error: --timeout expired
-    Note: saved in SAVED; its deletion has started, but is not complete: r03-slow/slow
+    Note: saved in SAVED, and still being deleted: r03-slow/slow
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(5)
     ");

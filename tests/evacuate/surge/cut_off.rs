@@ -193,7 +193,7 @@ fn surge_that_was_cut_off_and_may_not_be_undone() {
       ]
     }
     --- stderr
-    Warning: pod surge-may-not/web-HASH is marked by a surge whose record was removed: check the replicas and the autoscaler of its Deployment, then remove the annotation kubectl-upkeep/surge-mark
+    Warning: pod surge-may-not/web-HASH has the annotation kubectl-upkeep/surge-mark from an earlier --surge, but the original number of replicas is unknown: check that its Deployment and autoscaler are not scaled up, then remove the annotation from the pod
     error: could not undo every surge; the nodes stay as they are
       cause: deployment.apps surge-may-not/web: cannot remove annotations from its pods: pods "web-HASH" is forbidden: User "surge-may-not" cannot patch resource "pods" in API group "" in the namespace "surge-may-not"
     --- exit Some(1)

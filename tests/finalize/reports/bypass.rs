@@ -55,9 +55,9 @@ fn r45_a_webhook_that_a_tenant_makes_time_out() {
         https://127.0.0.1:PORT: state unknown (the API server calls it by URL)
         Post "https://127.0.0.1:PORT/?timeout=TIME": context deadline exceeded
         holds configmap r45-slow/slow
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         by hand     find out why https://127.0.0.1:PORT does not respond to this request; it may respond to others, so finalize does not bypass it
-      blocked: configmap r45-slow/slow waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: configmap r45-slow/slow waits for an unknown owner to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r45-slow is still held; nothing was changed
       hint: only the steps marked 'by hand' above help

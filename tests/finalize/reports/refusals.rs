@@ -48,9 +48,9 @@ fn r29_a_mutating_webhook_that_makes_every_change_invalid() {
     * cannot change boxe.r29-change.example.com r29-change/b: the result would be invalid
         Kindboxes.r29-change.example.com "b" is invalid: spec.size: Invalid value: 4: spec.size in body should be less than or equal to 3
         webhook r29-change.example.com of mutatingwebhookconfiguration/r29-change-webhook can change the object before its validation
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         by hand     ask the owner of mutatingwebhookconfiguration/r29-change-webhook to correct webhook r29-change.example.com, or to exclude namespace r29-change from it
-      blocked: boxe.r29-change.example.com r29-change/b waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: boxe.r29-change.example.com r29-change/b waits for an unknown owner to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r29-change is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -88,9 +88,9 @@ fn r29_a_mutating_webhook_that_writes_the_finalizer_back() {
     configmap r29-back/a has been Terminating for TIME: 1 cause holds it
     * a webhook or policy restores finalizer example.com/cleanup of configmap r29-back/a when it is removed
         possible source: webhook r29-back.example.com of mutatingwebhookconfiguration/r29-back-webhook
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
-      blocked: configmap r29-back/a waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: configmap r29-back/a waits for an unknown owner to remove its finalizer example.com/cleanup
     --- stderr
     error: configmap r29-back/a is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -122,9 +122,9 @@ fn r29_a_rule_that_refuses_every_change() {
     * cannot change crate.r29-rule.example.com r29-rule/c: the result would be invalid
         Kindcrates.r29-rule.example.com "c" is invalid: <nil>: Invalid value: crates are frozen
         the object violates the rule "!has(self.spec) || self.spec.size > 9" in the schema of customresourcedefinition/crates.r29-rule.example.com
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         by hand     ask the owner of customresourcedefinition/crates.r29-rule.example.com to correct or remove this rule (x-kubernetes-validations)
-      blocked: crate.r29-rule.example.com r29-rule/c waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: crate.r29-rule.example.com r29-rule/c waits for an unknown owner to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r29-rule is still held; nothing was changed
       hint: only the steps marked 'by hand' above help

@@ -30,11 +30,11 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         holds configmap r23/a, order.r23.example.com r23/o
-        blocks 2 more causes
+        has to be fixed before 2 other causes
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
-      blocked: configmap r23/a waits for an unknown owner to remove its finalizer example.com/cleanup
-      blocked: order.r23.example.com r23/o waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: configmap r23/a waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: order.r23.example.com r23/o waits for an unknown owner to remove its finalizer example.com/cleanup
       hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
     --- exit Some(0)
     "#);
@@ -96,10 +96,10 @@ fn r23_a_dead_webhook_before_a_living_controller() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         holds invoice.r23-alive.example.com r23-alive/i
-        blocks 1 more cause
+        has to be fixed before 1 other cause
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
-      blocked: invoice.r23-alive.example.com r23-alive/i waits for keeper to remove its finalizer example.com/cleanup
+      after that: invoice.r23-alive.example.com r23-alive/i waits for keeper to remove its finalizer example.com/cleanup
       hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
     --- exit Some(0)
     "#);

@@ -32,16 +32,16 @@ fn r27_a_secret_that_is_damaged_in_etcd() {
     namespace/damaged has been Terminating for TIME: 2 causes hold it
     * the API server cannot read the configmaps of namespace damaged from etcd
         no kind "ConfigMap" is registered for version "v9" in scheme "pkg/runtime/scheme.go:LINE"
-        by hand     write only this key back from a backup of etcd: /registry/configmaps/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-        by hand     if you no longer need it, save a snapshot of etcd, then delete only this key: 'etcdctl del /registry/configmaps/damaged/NAME'
-        by hand     or delete it through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [leaves objects behind] remove the namespace although the objects of configmaps, secrets in it cannot be listed; any that exist are left behind (--leave-behind=configmaps,secrets)
+        by hand     restore only this entry of etcd from a backup: /registry/configmaps/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+        by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/configmaps/damaged/NAME'
+        by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
+        finalize    [leaves objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
     * the API server cannot read the secrets of namespace damaged from etcd
         illegal base64 data at input byte 2
-        by hand     write only this key back from a backup of etcd: /registry/secrets/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-        by hand     if you no longer need it, save a snapshot of etcd, then delete only this key: 'etcdctl del /registry/secrets/damaged/NAME'
-        by hand     or delete it through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [leaves objects behind] remove the namespace although the objects of configmaps, secrets in it cannot be listed; any that exist are left behind (--leave-behind=configmaps,secrets)
+        by hand     restore only this entry of etcd from a backup: /registry/secrets/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+        by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/damaged/NAME'
+        by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
+        finalize    [leaves objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=configmaps,secrets: this leaves objects behind
     --- exit Some(0)
@@ -50,9 +50,9 @@ fn r27_a_secret_that_is_damaged_in_etcd() {
     assert!(ran.took < stretched(AT_ONCE), "{}", ran.text());
     assert_run!(finalize(&cluster, &["scan"]).expect(1), @r#"
     the API server cannot read configmaps from etcd: no kind "ConfigMap" is registered for version "v9" in scheme "pkg/runtime/scheme.go:LINE"
-      hint: write only this key back from a backup of etcd: /registry/configmaps/NAMESPACE/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+      hint: restore only this entry of etcd from a backup: /registry/configmaps/NAMESPACE/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
     the API server cannot read secrets from etcd: illegal base64 data at input byte 2
-      hint: write only this key back from a backup of etcd: /registry/secrets/NAMESPACE/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+      hint: restore only this entry of etcd from a backup: /registry/secrets/NAMESPACE/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
     --- stderr
     --- exit Some(1)
     "#);
@@ -97,11 +97,11 @@ fn r27_an_encryption_key_that_is_lost() {
     namespace/keyless has been Terminating for TIME: 1 cause holds it
     * the API server cannot read the secrets of namespace keyless from etcd
         Internal error occurred: unable to transform key "/registry/secrets/keyless/s": invalid DATA
-        by hand     restore its encryption key in the --encryption-provider-config file of every kube-apiserver, after the current key
-        by hand     write only this key back from a backup of etcd: /registry/secrets/keyless/s (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-        by hand     if you no longer need it, save a snapshot of etcd, then delete only this key: 'etcdctl del /registry/secrets/keyless/s'
-        by hand     or delete it through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [leaves objects behind] remove the namespace although the objects of secrets in it cannot be listed; any that exist are left behind (--leave-behind=secrets)
+        by hand     add the missing encryption key to the --encryption-provider-config file of every kube-apiserver, after the current one
+        by hand     restore only this entry of etcd from a backup: /registry/secrets/keyless/s (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+        by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/keyless/s'
+        by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
+        finalize    [leaves objects behind] remove the namespace although its secrets cannot be listed; any that exist stay in etcd (--leave-behind=secrets)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=secrets: this leaves objects behind
     --- exit Some(0)

@@ -182,11 +182,11 @@ impl RunBackup {
             findings.push(finding.hint(format!("'{apply}' restores {it}")));
         }
         if !leaving.is_empty() {
-            let (its, it, is) = match leaving.len() {
-                1 => ("its", "it", "it is"),
-                _ => ("their", "them", "they are"),
+            let (it, is) = match leaving.len() {
+                1 => ("it", "it is"),
+                _ => ("them", "they are"),
             };
-            let text = format!("saved in {folder}; {its} deletion has started, but is not complete");
+            let text = format!("saved in {folder}, and still being deleted");
             let finding = Finding::info("saved-leaving", text).about(leaving);
             findings.push(finding.hint(format!("once {is} deleted, '{apply}' restores {it}")));
         }

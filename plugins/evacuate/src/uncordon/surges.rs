@@ -148,8 +148,8 @@ pub async fn undo(
     }
     for pod in marked_pods(&lists, &names).await.into_iter().take(NAMED) {
         ui.warning(&format!(
-            "pod {pod} is marked by a surge whose record was removed: check the replicas and the autoscaler of its Deployment, \
-             then remove the annotation {MARK}"
+            "pod {pod} has the annotation {MARK} from an earlier --surge, but the original number of replicas is unknown: \
+             check that its Deployment and autoscaler are not scaled up, then remove the annotation from the pod"
         ));
     }
     Ok(found)

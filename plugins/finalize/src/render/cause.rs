@@ -61,14 +61,14 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec
     match behind.count() {
         0 => {}
         behind => {
-            let more = plural(behind, "more cause");
-            lines.push(format!("    {} {more}", styles.dim("blocks")));
+            let others = plural(behind, "other cause");
+            lines.push(format!("    {} {others}", styles.dim("has to be fixed before")));
         }
     }
     lines.extend(cause.remedies.iter().map(|remedy| {
         // A repaired controller helps all of them.
         let each = match &remedy.fix {
-            Some(Fix::RemoveFinalizer { .. }) if group.len() > 1 => styles.dim(" (each)"),
+            Some(Fix::RemoveFinalizer { .. }) if group.len() > 1 => styles.dim(" (for each object)"),
             _ => String::new(),
         };
         format!("{}{each}", of_remedy(remedy, styles))

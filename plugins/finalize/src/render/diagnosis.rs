@@ -92,7 +92,7 @@ fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, styles: &Styl
     }
     let behind = diagnosis.causes.iter().filter(|cause| !cause.behind.is_empty());
     let behind: Vec<&Cause> = behind.collect();
-    let label = styles.dim("blocked:");
+    let label = styles.dim("after that:");
     let named = behind.iter().take(SHOWN);
     lines.extend(named.map(|cause| format!("  {label} {}", escape(&cause.summary))));
     let more = behind.len().saturating_sub(SHOWN);

@@ -25,7 +25,7 @@ pub fn offer_to_abandon(lookup: &Lookup<'_>, draft: &mut Draft, namespace: &core
     }
     let unlisted: Vec<String> = unlisted.into_iter().collect();
     let text = format!(
-        "remove the namespace although the objects of {} in it cannot be listed; any that exist are left behind \
+        "remove the namespace although its {} cannot be listed; any that exist stay in etcd \
          (--leave-behind={})",
         unlisted.join(", "),
         unlisted.join(",")

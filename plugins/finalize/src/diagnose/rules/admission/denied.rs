@@ -43,7 +43,7 @@ pub fn denied(lookup: &Lookup<'_>, draft: &mut Draft, subject: ObjRef, verb: &st
     };
     let summary = format!("{verb} is denied by {name}");
     let cause = Cause::new(CauseKey::with(DENIED, rule, verb), vec![subject], summary)
-        .evidence((!why.is_empty()).then(|| why.to_owned()))
+        .evidence((!why.is_empty()).then(|| format!("its message: {why}")))
         .actor(Actor::new(
             name,
             Liveness::Alive,

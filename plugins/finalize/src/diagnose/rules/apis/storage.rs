@@ -132,21 +132,21 @@ pub fn by_hand(kind: &Kind, namespace: Option<&str>, object: Option<&str>, messa
     let mut ways = Vec::new();
     if ENCRYPTED.iter().any(|words| message.contains(words)) {
         ways.push(
-            "restore its encryption key in the --encryption-provider-config file of every kube-apiserver, after the \
-             current key"
+            "add the missing encryption key to the --encryption-provider-config file of every kube-apiserver, after the \
+             current one"
                 .to_owned(),
         );
     }
     ways.push(format!(
-        "write only this key back from a backup of etcd: {at} (/registry is the default of --etcd-prefix); do not \
+        "restore only this entry of etcd from a backup: {at} (/registry is the default of --etcd-prefix); do not \
          restore the whole backup, which resets the cluster"
     ));
     ways.push(format!(
-        "if you no longer need it, save a snapshot of etcd, then delete only this key: '{}'",
+        "or, if you do not need the object, save a snapshot of etcd, then delete only this entry: '{}'",
         command("etcdctl del", [at.as_str()])
     ));
     ways.push(
-        "or delete it through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips \
+        "or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips \
          its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb \
          unsafe-delete-ignore-read-errors)"
             .to_owned(),
