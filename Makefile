@@ -21,8 +21,9 @@ demo: testbed ## Show the plugins on a temporary control plane
 	@$(CARGO) build --locked --workspace --bins
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
+# Chosen tests, with arguments of cargo: make test TEST="--test finalize s01"
 test: testbed ## Run all tests, most of them against real servers
-	@$(CARGO) test --locked --workspace --no-fail-fast --config 'target."cfg(unix)".runner = "tests/threads.sh"'
+	@tests/run.sh $(CARGO) test --locked --workspace --no-fail-fast --config 'target."cfg(unix)".runner = "tests/threads.sh"' $(TEST)
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack

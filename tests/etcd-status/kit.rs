@@ -99,7 +99,6 @@ impl Drop for Writer {
 }
 
 /// Reports that a test is skipped, because a program is missing.
-#[allow(clippy::print_stderr)]
 pub fn left_out(program: &str) {
-    eprintln!("left out: {program} is needed");
+    testsupport::skipped(&format!("{program} is missing"));
 }

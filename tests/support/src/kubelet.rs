@@ -56,7 +56,7 @@ impl<'a> Kubelet<'a> {
     pub fn can_run_with(tools: &[&str]) -> bool {
         let obstacle = Self::obstacle(tools);
         if let Some(reason) = &obstacle {
-            eprintln!("skipped: cannot start kubelets: {reason}");
+            crate::skipped(&format!("cannot start kubelets: {reason}"));
         }
         obstacle.is_none()
     }

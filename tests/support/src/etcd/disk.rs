@@ -24,7 +24,7 @@ impl Etcd {
                 .output()
                 .is_ok_and(|out| out.status.success());
         if !can {
-            eprintln!("skipped: slow disks need root and strace");
+            crate::skipped("slow disks need root and strace");
         }
         can
     }

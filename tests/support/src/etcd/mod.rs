@@ -178,7 +178,7 @@ impl Etcd {
     pub fn can_cut() -> bool {
         let can = is_root() && Command::new("nft").arg("--version").output().is_ok();
         if !can {
-            eprintln!("skipped: cutting links between members needs root and nft");
+            crate::skipped("cutting links between members needs root and nft");
         }
         can
     }

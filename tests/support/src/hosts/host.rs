@@ -59,7 +59,7 @@ impl TestHost {
     /// [`Kubelet`](crate::Kubelet) then use it on this host. If the test bed lacks it, this prints so, and returns false.
     pub fn use_old_containerd(&self) -> bool {
         if let Err(reason) = binaries::find(OLD_CONTAINERD) {
-            eprintln!("left out: containerd 1.6: {reason:#}");
+            crate::skipped(&format!("cannot use containerd 1.6: {reason:#}"));
             return false;
         }
         for name in ["containerd", "containerd-shim-runc-v2", "ctr"] {

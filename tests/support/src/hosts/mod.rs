@@ -63,7 +63,7 @@ impl Hosts {
     pub fn can_run_with(tools: &[&str]) -> bool {
         let reason = Self::obstacle(tools);
         if let Some(reason) = &reason {
-            eprintln!("skipped: cannot start hosts: {reason}");
+            crate::skipped(&format!("cannot start hosts: {reason}"));
         }
         reason.is_none()
     }

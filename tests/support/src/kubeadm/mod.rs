@@ -57,7 +57,7 @@ impl Kubeadm {
     pub fn is_available() -> bool {
         let available = Self::available();
         if let Err(reason) = &available {
-            eprintln!("skipped: cannot start a kubeadm cluster: {reason}");
+            crate::skipped(&format!("cannot start a kubeadm cluster: {reason}"));
         }
         available.is_ok()
     }
