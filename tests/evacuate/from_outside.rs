@@ -7,7 +7,13 @@ use evacuate::{Allowed, NodeState, Options, Plan, PodChoice, PodInfo, Run, Then}
 use futures::{FutureExt as _, future::LocalBoxFuture};
 use serde_json::json;
 use testsupport::{Cluster, Shape};
-use upkeep::{Exit, args::KubeArgs, client, report::ObjRef, ui::Ui};
+use upkeep::{
+    Exit,
+    args::KubeArgs,
+    client::{self, Connection},
+    report::ObjRef,
+    ui::Ui,
+};
 
 use crate::{place::Place, scene};
 
@@ -37,8 +43,8 @@ impl Then for Step {
     }
 }
 
-/// Plans and runs an evacuation as another plugin does. `look` sees the plan.
-fn run(place: &Place, options: Options, then: Option<Rc<dyn Then>>, look: impl FnOnce(&Plan)) -> Run {
+/// Connects as another plugin does.
+fn connected<T>(place: &Place, work: impl AsyncFnOnce(&Connection, &Ui) -> upkeep::Result<T>) -> T {
     let command = <KubeArgs as clap::Args>::augment_args(clap::Command::new("test"));
     let kubeconfig = format!("--kubeconfig={}", place.cluster().kubeconfig().display());
     let matches = command.get_matches_from(["test", &kubeconfig]);
@@ -48,14 +54,18 @@ fn run(place: &Place, options: Options, then: Option<Rc<dyn Then>>, look: impl F
         .enable_all()
         .build()
         .unwrap();
-    let run = runtime.block_on(async {
-        let connection = client::connect(&args, &AGENT, &ui).await?;
-        let plan = evacuate::plan(&connection, options, &ui).await?;
+    let result = runtime.block_on(async { work(&client::connect(&args, &AGENT, &ui).await?, &ui).await });
+    result.unwrap()
+}
+
+/// Plans and runs an evacuation. `look` sees the plan.
+fn run(place: &Place, options: Options, then: Option<Rc<dyn Then>>, look: impl FnOnce(&Plan)) -> Run {
+    connected(place, async |connection, ui| {
+        let plan = evacuate::plan(connection, options, ui).await?;
         look(&plan);
-        plan.confirm(&ui).await?;
-        plan.run(&ui, then).await
-    });
-    run.unwrap()
+        plan.confirm(ui).await?;
+        plan.run(ui, then).await
+    })
 }
 
 #[test]
@@ -73,7 +83,9 @@ fn a_step_of_the_caller_on_each_empty_node() {
         names: vec![place.node.clone(), place.other.clone()],
         ..Options::default()
     };
-    let run = run(&place, options, Some(Rc::new(step)), |plan| assert!(!plan.is_empty()));
+    let run = run(&place, options.clone(), Some(Rc::new(step)), |plan| {
+        assert!(!plan.is_empty())
+    });
     assert_eq!(run.exit, Exit::Incomplete);
     let nodes: Vec<_> = run
         .nodes
@@ -94,6 +106,18 @@ fn a_step_of_the_caller_on_each_empty_node() {
     let node = place.cluster().get("v1/Node", "", &place.node).unwrap();
     let managers = node["metadata"]["managedFields"].to_string();
     assert!(managers.contains("kubectl-cni_purge"), "{managers}");
+    let events = place.cluster().list("v1/Event", "default", "");
+    let mut events = events
+        .iter()
+        .filter(|event| event["involvedObject"]["name"] == *place.node);
+    assert!(events.any(|event| event["reportingComponent"] == AGENT.name));
+
+    let options = Options { yes: true, ..options };
+    let exit = connected(&place, async |connection, ui| {
+        evacuate::restore(connection, &options, ui).await
+    });
+    assert_eq!(exit, Exit::Done);
+    assert!(!scene::is_cordoned(place.cluster(), &place.node));
 }
 
 /// Pods on the host network stay, pods of DaemonSets do not.

@@ -12,7 +12,7 @@ use super::{
     lock::{Acquired, Lock, Turn, turn},
     patch::{TRIES, first_accepted, params},
     publish::set_conditions,
-    runs::{self, Act},
+    runs::{self, NodeChange},
     undo::{Back, back, is_cordoned},
 };
 use crate::{
@@ -171,7 +171,7 @@ impl Run {
     }
 
     fn remember(&self, uid: &str, cordoned: bool, labelled: bool) {
-        for (done, act) in [(cordoned, Act::Cordon), (labelled, Act::ExcludeLb)] {
+        for (done, act) in [(cordoned, NodeChange::Cordon), (labelled, NodeChange::ExcludeLb)] {
             if done {
                 runs::remember(&self.driver.locks.me().run, uid, act);
             }
@@ -199,7 +199,7 @@ impl Run {
         self.undo_cordon(name, held.as_ref()).await?;
         if let Some(held) = held {
             self.claims.borrow_mut().remove(name);
-            runs::remember(&locks.me().run, &held.uid, Act::Back);
+            runs::remember(&locks.me().run, &held.uid, NodeChange::Back);
             // The uncordon has removed the annotations; a Lease is left.
             if let Lock::Lease(_) = held.lock {
                 drop(locks.release(name, &held.lock).await);

@@ -99,7 +99,7 @@ impl Run {
             self.bare.borrow_mut().remove(name);
             return Ok(());
         }
-        runs::remember(run, uid, runs::Act::OutOfService);
+        runs::remember(run, uid, runs::NodeChange::OutOfService);
         if let Some(why) = refused {
             self.bare.borrow_mut().insert(name.to_owned());
             let text = format!(

@@ -15,7 +15,7 @@ const FILE: &str = "nodes.jsonl";
 /// What a run has done to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Act {
+pub enum NodeChange {
     Cordon,
     OutOfService,
     ExcludeLb,
@@ -27,7 +27,7 @@ pub enum Act {
 struct Line {
     run: String,
     node: String,
-    did: Act,
+    did: NodeChange,
     at: Timestamp,
 }
 
@@ -36,7 +36,7 @@ struct Line {
 pub struct Runs(Vec<Line>);
 
 /// Records what this run has done to the node with this UID. A write error does not stop the run.
-pub fn remember(run: &str, uid: &str, did: Act) {
+pub fn remember(run: &str, uid: &str, did: NodeChange) {
     let line = Line {
         run: run.to_owned(),
         node: uid.to_owned(),
@@ -59,7 +59,7 @@ impl Runs {
     }
 
     /// When this run did this to the node, since the node was last restored.
-    pub fn did(&self, run: &str, uid: &str, act: Act) -> Option<Timestamp> {
+    pub fn did(&self, run: &str, uid: &str, act: NodeChange) -> Option<Timestamp> {
         let mut lines = self.since_back(uid);
         lines
             .find(|line| line.run == run && line.did == act)
@@ -67,13 +67,13 @@ impl Runs {
     }
 
     /// Whether any run did this to the node, since the node was last restored.
-    pub fn did_any(&self, uid: &str, act: Act) -> bool {
+    pub fn did_any(&self, uid: &str, act: NodeChange) -> bool {
         self.since_back(uid).any(|line| line.did == act)
     }
 
     fn since_back(&self, uid: &str) -> impl Iterator<Item = &Line> {
         let of_node = self.0.iter().filter(move |line| line.node == uid);
-        of_node.take_while(|line| line.did != Act::Back)
+        of_node.take_while(|line| line.did != NodeChange::Back)
     }
 }
 
@@ -90,16 +90,18 @@ mod tests {
         let first = line("a", "cordon") + "nonsense\n" + &line("b", "out-of-service");
         let runs = Runs::read(&first);
         assert_eq!(
-            runs.did("a", "n", Act::Cordon).unwrap().to_string(),
+            runs.did("a", "n", NodeChange::Cordon).unwrap().to_string(),
             "2026-01-01T00:00:00Z"
         );
-        assert!(runs.did("b", "n", Act::OutOfService).is_some());
-        assert!(runs.did("a", "m", Act::Cordon).is_none() && runs.did("a", "n", Act::OutOfService).is_none());
-        assert!(runs.did("b", "n", Act::Cordon).is_none());
+        assert!(runs.did("b", "n", NodeChange::OutOfService).is_some());
+        assert!(
+            runs.did("a", "m", NodeChange::Cordon).is_none() && runs.did("a", "n", NodeChange::OutOfService).is_none()
+        );
+        assert!(runs.did("b", "n", NodeChange::Cordon).is_none());
         // What was brought back is over, and a later run counts again.
         let back = Runs::read(&(first.clone() + &line("c", "back")));
-        assert!(back.did("a", "n", Act::Cordon).is_none() && !back.did_any("n", Act::OutOfService));
+        assert!(back.did("a", "n", NodeChange::Cordon).is_none() && !back.did_any("n", NodeChange::OutOfService));
         let again = Runs::read(&(first + &line("c", "back") + &line("d", "cordon")));
-        assert!(again.did("d", "n", Act::Cordon).is_some() && again.did("a", "n", Act::Cordon).is_none());
+        assert!(again.did("d", "n", NodeChange::Cordon).is_some() && again.did("a", "n", NodeChange::Cordon).is_none());
     }
 }

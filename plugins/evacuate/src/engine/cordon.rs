@@ -1,7 +1,7 @@
 //! The cordon of a node: set first, watched, and removed if this run set it and then had to refuse.
 
 use super::{
-    PendingRequest, State,
+    OwnCordon, PendingRequest, State,
     event::{Change, Command, Millis, Note, Outcome, Reply},
     observe::FAILURES_TO_TELL,
     reply::Answer,
@@ -19,7 +19,7 @@ impl State {
     pub(super) fn uncordon(&mut self, index: usize) {
         let node = &mut self.nodes[index];
         node.undo_at = None;
-        if (node.cordoned_by_us || node.maybe_cordoned) && !self.is_pending(&PendingRequest::Uncordon(index)) {
+        if node.own_cordon != OwnCordon::No && !self.is_pending(&PendingRequest::Uncordon(index)) {
             let (call, node, _) = self.call_for(index, PendingRequest::Uncordon);
             self.out.push(Command::Uncordon { call, node });
         }
@@ -41,7 +41,7 @@ impl State {
                 let node = &mut self.nodes[index];
                 let already = node.target.cordoned;
                 node.phase = NodeState::Queued;
-                (node.cordoned_by_us, node.maybe_cordoned) = (!already, false);
+                node.own_cordon = if already { OwnCordon::No } else { OwnCordon::Yes };
                 node.trouble = None;
                 let node = node.target.name.clone();
                 self.tell(Note::Cordoned { node, already });
@@ -49,7 +49,9 @@ impl State {
             Answer::Retry => {
                 let retry = self.retry_at(index, reply);
                 let node = &mut self.nodes[index];
-                node.maybe_cordoned |= !node.target.cordoned && reply.is_failure();
+                if !node.target.cordoned && reply.is_failure() {
+                    node.own_cordon = OwnCordon::Maybe;
+                }
                 node.due = Some(retry);
                 node.trouble = Some(reply.text());
                 if node.tries == FAILURES_TO_TELL {
@@ -78,7 +80,7 @@ impl State {
     }
 
     pub(super) fn uncordon_answered(&mut self, index: usize, reply: &Reply) {
-        let certain = self.nodes[index].cordoned_by_us;
+        let certain = self.nodes[index].own_cordon == OwnCordon::Yes;
         let node = self.nodes[index].target.name.clone();
         match reply.answer() {
             Answer::Accepted => {
@@ -165,7 +167,7 @@ impl State {
     /// Another user or controller removed the cordon: there is nothing to undo.
     fn cordon_is_gone(&mut self, index: usize) {
         let node = &mut self.nodes[index];
-        (node.cordoned_by_us, node.maybe_cordoned) = (false, false);
+        node.own_cordon = OwnCordon::No;
         node.target.cordoned = false;
     }
 }

@@ -65,6 +65,7 @@ use crate::{
 
 pub use self::{
     after_drain::Step,
+    nodes::OwnCordon,
     plan::{Plan, Target},
 };
 

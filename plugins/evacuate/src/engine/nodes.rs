@@ -11,6 +11,16 @@ use super::{
     states::NodeState,
 };
 
+/// Whether a node has a cordon of this run.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum OwnCordon {
+    #[default]
+    No,
+    /// The response to the request was lost.
+    Maybe,
+    Yes,
+}
+
 #[derive(Debug, Default)]
 pub struct Node {
     /// What preflight found.
@@ -23,16 +33,13 @@ pub struct Node {
     pub outcome: Option<Outcome>,
     /// When to send the request of this phase again, or to stop waiting for replacements.
     pub due: Option<Millis>,
-    /// This run cordoned it.
-    pub cordoned_by_us: bool,
+    pub own_cordon: OwnCordon,
     /// A fresh list is to be requested.
     pub wants_list: bool,
     /// When to list it next, if it cannot be watched.
     pub poll_at: Option<Millis>,
     /// Failed tries to cordon or uncordon it.
     pub tries: u32,
-    /// The response to a cordon request was lost, so it may be cordoned.
-    pub maybe_cordoned: bool,
     /// When to retry the uncordon.
     pub undo_at: Option<Millis>,
     /// Why the last try to cordon it failed.

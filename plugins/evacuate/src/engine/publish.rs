@@ -4,7 +4,7 @@
 //! refused, the user is told once, and it is not retried.
 
 use super::{
-    PendingRequest, State,
+    OwnCordon, PendingRequest, State,
     event::{Command, Note, Outcome, Reply, Stage},
     reply::Answer,
 };
@@ -60,7 +60,8 @@ impl State {
             return;
         }
         // If the cordon is removed, the conditions are removed with it.
-        let undone = node.cordoned_by_us && (outcome == Outcome::Refused || self.ending.is_some_and(|e| e.undo));
+        let undone =
+            node.own_cordon == OwnCordon::Yes && (outcome == Outcome::Refused || self.ending.is_some_and(|e| e.undo));
         let text = format!("{} gone; {why}", self.gone_from(index));
         self.publish(index, Stage::Stopped { text, undone });
     }

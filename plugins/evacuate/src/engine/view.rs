@@ -3,7 +3,7 @@
 use upkeep::report::ObjRef;
 
 use super::{
-    PendingRequest, State,
+    OwnCordon, PendingRequest, State,
     event::{Departed, Millis},
     nodes::Node,
     partial::{CAME_BACK, PASSED_OVER},
@@ -61,10 +61,7 @@ pub struct NodeRow {
     pub attached: Vec<String>,
     /// Its deletion was requested, and waits for finalizers.
     pub deleting: bool,
-    /// This run cordoned it, and it still is.
-    pub cordoned_by_us: bool,
-    /// This run may have cordoned it: the response was lost.
-    pub maybe_cordoned: bool,
+    pub own_cordon: OwnCordon,
     /// This evacuation or an earlier one cordoned it.
     pub cordoned_by_evacuation: bool,
     /// It is cordoned, by this run or from before.
@@ -146,10 +143,9 @@ impl State {
                 },
                 attached: node.attached.iter().cloned().collect(),
                 deleting: node.deleting,
-                cordoned_by_us: node.cordoned_by_us,
-                maybe_cordoned: node.maybe_cordoned,
-                cordoned_by_evacuation: node.cordoned_by_us || node.target.evacuated,
-                cordoned: node.cordoned_by_us || node.maybe_cordoned || node.target.cordoned,
+                own_cordon: node.own_cordon,
+                cordoned_by_evacuation: node.own_cordon == OwnCordon::Yes || node.target.evacuated,
+                cordoned: node.own_cordon != OwnCordon::No || node.target.cordoned,
                 began: node.began,
                 ended: node.ended,
             }

@@ -274,3 +274,24 @@ fn consequence(partial: &Partial) -> &'static str {
         _ => "evacuate does not check it",
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use futures::{FutureExt as _, future::pending};
+
+    use super::*;
+
+    #[test]
+    fn the_pods_of_several_nodes_are_listed_at_the_same_time() {
+        let nodes = vec![Node::from(core::Node::default()); AT_ONCE + 1];
+        let sent = Cell::new(0);
+        let never_answers = async |_| {
+            sent.set(sent.get() + 1);
+            pending::<kube::Result<Vec<()>>>().await
+        };
+        assert!(on_each(&nodes, never_answers).now_or_never().is_none());
+        assert_eq!(sent.get(), AT_ONCE);
+    }
+}

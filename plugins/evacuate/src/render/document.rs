@@ -11,7 +11,7 @@ use upkeep::{
 
 use super::moves::{Move, Successor};
 use crate::{
-    engine::{State, event::Outcome, view::PodRow},
+    engine::{OwnCordon, State, event::Outcome, view::PodRow},
     preflight::{budgets::When, preview::Preview},
     rules::options::Verb,
 };
@@ -199,7 +199,7 @@ pub fn of_run<'a>(
         state: node.state.word(),
         reason: node.why,
         cordoned: node.cordoned,
-        cordoned_by_this_run: node.cordoned_by_us,
+        cordoned_by_this_run: node.own_cordon == OwnCordon::Yes,
         gone: node.gone,
         left: node.left + node.staying,
     });

@@ -9,7 +9,7 @@ use upkeep::{
 
 use super::{moves::Move, short};
 use crate::{
-    engine::{State, event::Outcome, human, states::NodeState},
+    engine::{OwnCordon, State, event::Outcome, human, states::NodeState},
     rules::options::Verb,
 };
 
@@ -75,15 +75,15 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
             continue;
         }
         // If another run has locked the node, there is nothing to undo.
-        let theirs = outcome == Outcome::Refused && !node.cordoned_by_us && !node.maybe_cordoned;
+        let theirs = outcome == Outcome::Refused && node.own_cordon == OwnCordon::No;
         if outcome != Outcome::Done && node.cordoned && !done && !theirs {
             let name = escape(&node.name);
-            let how = match (node.cordoned_by_us, node.maybe_cordoned) {
-                (true, _) => "stays cordoned",
-                (false, true) => "may be cordoned (the API server's response was lost)",
-                (false, false) => "was cordoned before and stays cordoned",
+            let how = match node.own_cordon {
+                OwnCordon::Yes => "stays cordoned",
+                OwnCordon::Maybe => "may be cordoned (the API server's response was lost)",
+                OwnCordon::No => "was cordoned before and stays cordoned",
             };
-            let back = match node.maybe_cordoned || node.cordoned_by_evacuation {
+            let back = match node.own_cordon == OwnCordon::Maybe || node.cordoned_by_evacuation {
                 true => format!("kubectl evacuate {name} --uncordon"),
                 false => format!("kubectl uncordon {name}"),
             };

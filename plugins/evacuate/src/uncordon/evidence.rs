@@ -9,7 +9,7 @@ use kube::ResourceExt as _;
 
 use crate::{
     drive::{
-        runs::{Act, Runs},
+        runs::{NodeChange, Runs},
         undo::{Back, Cordon, EXCLUDED, TAINT},
     },
     facts::{CORDONED, OUT_OF_SERVICE, UNSCHEDULABLE_TAINT},
@@ -23,28 +23,28 @@ const LATE: SignedDuration = SignedDuration::from_secs(60);
 pub fn unproven(node: &core::Node, back: &Back, runs: &Runs, alone: bool) -> Option<String> {
     let uid = node.metadata.uid.as_deref().unwrap_or_default();
     let by = |key: &str| node.annotations().get(key).map(String::as_str).unwrap_or_default();
-    let did = |key: &str, act: Act| runs.did(by(key), uid, act);
+    let did = |key: &str, act: NodeChange| runs.did(by(key), uid, act);
     // Another user may have uncordoned and cordoned the node: the annotation of the first cordon stays.
     let taints = node.spec.iter().flat_map(|s| s.taints.iter().flatten());
     let cordoned = taints
         .filter(|taint| taint.key == UNSCHEDULABLE_TAINT)
         .filter_map(|taint| Some(taint.time_added.as_ref()?.0))
         .max();
-    let known = |key: &str, act: Act| match (did(key, act), act, cordoned) {
-        (Some(at), Act::Cordon, Some(cordoned)) => cordoned.duration_since(at) <= LATE,
+    let known = |key: &str, act: NodeChange| match (did(key, act), act, cordoned) {
+        (Some(at), NodeChange::Cordon, Some(cordoned)) => cordoned.duration_since(at) <= LATE,
         (at, ..) => at.is_some(),
     };
     let doubts = [
         (
-            !alone && back.cordon == Cordon::Ours && !known(CORDONED, Act::Cordon),
+            !alone && back.cordon == Cordon::Ours && !known(CORDONED, NodeChange::Cordon),
             format!("its cordon (of run {})", by(CORDONED)),
         ),
         (
-            back.removed.contains(&TAINT) && !known(OUT_OF_SERVICE, Act::OutOfService),
+            back.removed.contains(&TAINT) && !known(OUT_OF_SERVICE, NodeChange::OutOfService),
             format!("its taint out-of-service (of run {})", by(OUT_OF_SERVICE)),
         ),
         (
-            !alone && back.removed.contains(&EXCLUDED) && !runs.did_any(uid, Act::ExcludeLb),
+            !alone && back.removed.contains(&EXCLUDED) && !runs.did_any(uid, NodeChange::ExcludeLb),
             "its label exclude-from-external-load-balancers".to_owned(),
         ),
     ];

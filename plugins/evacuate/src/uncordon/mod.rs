@@ -35,7 +35,7 @@ use crate::{
     drive::{
         patch::{TRIES, first_accepted, params},
         publish::set_conditions,
-        runs::{self, Act, Runs},
+        runs::{self, NodeChange, Runs},
         undo::{Back, back, is_cordoned},
     },
     facts::evacuation::Evacuation,
@@ -285,7 +285,7 @@ async fn undo(
     }
     if dry_run == DryRun::None {
         let uid = node.uid().unwrap_or_default();
-        runs::remember(&locks.me().run, &uid, Act::Back);
+        runs::remember(&locks.me().run, &uid, NodeChange::Back);
         // The Lease that an ended run has left.
         if let Some(left) = claims.get(&uid) {
             locks.discard(&name, &uid, left).await;

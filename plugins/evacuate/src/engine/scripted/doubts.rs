@@ -94,7 +94,7 @@ fn b01_a_cordon_whose_answer_was_lost_is_taken_back() {
     assert_eq!(script.reply("cordon n0", lost()), NOTHING);
     let asked = script.feed(EventKind::Interrupt);
     assert_eq!(asked, ["Interrupted"], "without --uncordon-on-abort the report tells");
-    assert!(script.state.node_rows()[0].maybe_cordoned);
+    assert_eq!(script.state.node_rows()[0].own_cordon, OwnCordon::Maybe);
 
     let undoing = asked_for(|options| {
         options.uncordon_on_abort = true;

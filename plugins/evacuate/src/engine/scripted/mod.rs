@@ -21,7 +21,7 @@ use serde_json::json;
 use upkeep::report::Seen;
 
 use super::{
-    Plan, State, Step, Target,
+    OwnCordon, Plan, State, Step, Target,
     event::{Change, Command, Event, EventKind, Millis, Note, Reply, RequestId, Stage},
     fence::machine::Act,
 };

@@ -71,7 +71,7 @@ fn cordon_p1_a_cordon_that_was_let_through_is_believed() {
         vec![pod("u1", NODE)],
     );
     assert_eq!(asked, NOTHING);
-    assert!(script.state.node_rows()[0].cordoned_by_us);
+    assert_eq!(script.state.node_rows()[0].own_cordon, OwnCordon::Yes);
     assert_eq!(script.feed(EventKind::Interrupt), ["uncordon n0"]);
     assert_eq!(
         script.reply("uncordon n0", Reply::Accepted),
@@ -95,7 +95,7 @@ fn cordon_p2_a_cordon_that_was_not_let_through_is_not() {
         ["not drained: cannot cordon it: no", "Failed"]
     );
     let row = &script.state.node_rows()[0];
-    assert!(!row.cordoned && !row.cordoned_by_us);
+    assert!(!row.cordoned && row.own_cordon == OwnCordon::No);
 }
 
 #[test]

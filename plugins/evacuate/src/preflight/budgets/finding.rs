@@ -29,14 +29,14 @@ pub fn waits_for(operator: &Operator, on_blocked: OnBlocked) -> String {
 }
 
 /// One budget with the planned pods that need it to allow their eviction.
-pub struct Case<'a> {
+pub struct BudgetPods<'a> {
     pub facts: &'a Facts,
     pub budget: &'a Budget,
     pub pods: &'a [&'a Pod],
     pub options: &'a Options,
 }
 
-impl Case<'_> {
+impl BudgetPods<'_> {
     pub fn finding(&self, class: &Class) -> Option<Finding> {
         let (budget, on_blocked) = (self.budget, self.options.on_blocked);
         let what = match self.pods.len() {

@@ -12,7 +12,7 @@ use upkeep::{
     ui::list,
 };
 
-use self::finding::{Case, waits_for};
+use self::finding::{BudgetPods, waits_for};
 use crate::{
     facts::{Budget, Facts, Pod, Uid},
     rules::{
@@ -88,7 +88,7 @@ pub fn consent(facts: &Facts, planned: &[&Pod], options: &Options) -> Consent {
             room = room.saturating_sub(1);
             consent.pods.insert(pod.uid.clone(), (when, Some(budget.reference())));
         }
-        let case = Case {
+        let case = BudgetPods {
             facts,
             budget,
             pods: &pods,

@@ -32,7 +32,7 @@ use upkeep::report::Seen;
 use self::{
     fit::Room,
     kinds::Kind,
-    neighbours::{ANTI_AFFINITY, Guards, Walls},
+    neighbours::{ANTI_AFFINITY, AntiAffinities, PodAffinity},
     scene::Scene,
     spread::{SPREAD, Spread},
     volumes::Bound,
@@ -63,10 +63,12 @@ pub fn place(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> BTreeM
     };
     let scene = Scene::new(facts, nodes, planned, surging);
     let kinds = kinds::alike(&asked);
-    let guards = Guards::new(&scene);
+    let anti_affinities = AntiAffinities::new(&scene);
     let rooms = scene.open.iter().map(|node| Room::new(node, &scene));
     let mut rooms: Vec<Room> = rooms.collect();
-    let chances = kinds.iter().map(|kind| Chances::of(kind.pod, &scene, &guards, &rooms));
+    let chances = kinds
+        .iter()
+        .map(|kind| Chances::of(kind.pod, &scene, &anti_affinities, &rooms));
     let mut chances: Vec<Chances> = chances.collect();
     let rivals = neighbours::rivals(&kinds, &scene);
     let mixed = owners_of_mixed(facts);
@@ -195,16 +197,16 @@ struct Chances<'a> {
 }
 
 impl<'a> Chances<'a> {
-    fn of(pod: &'a Pod, scene: &Scene<'a>, guards: &Guards<'a>, rooms: &[Room]) -> Self {
+    fn of(pod: &'a Pod, scene: &Scene<'a>, anti_affinities: &AntiAffinities<'a>, rooms: &[Room]) -> Self {
         let bound = Bound::of(pod, scene.volumes);
         let spread = Spread::of(pod, scene);
-        let walls = Walls::of(pod, scene, guards);
+        let affinity = PodAffinity::of(pod, scene, anti_affinities);
         let words = rooms.iter().map(|room| {
             affinity::taints(pod, room.node)
                 .and(affinity::chosen(pod, room.node))
                 .and(bound.word(room.node, scene))
                 .and(spread.word(room.node))
-                .and(walls.word(room.node))
+                .and(affinity.word(room.node))
                 .and(room.word())
         });
         let words: Vec<FilterResult> = words.collect();

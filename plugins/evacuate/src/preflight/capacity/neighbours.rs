@@ -114,11 +114,11 @@ fn note<'a>(places: &mut Places<'a>, value: &'a str, pod: &Pod) {
 }
 
 /// The anti-affinity terms of pods that stay, without duplicates of the same controller.
-pub struct Guards<'a>(Vec<(Term<'a>, Places<'a>)>);
+pub struct AntiAffinities<'a>(Vec<(Term<'a>, Places<'a>)>);
 
-impl<'a> Guards<'a> {
+impl<'a> AntiAffinities<'a> {
     pub fn new(scene: &Scene<'a>) -> Self {
-        let mut guards: Vec<(Term, Places)> = Vec::new();
+        let mut anti_affinities: Vec<(Term, Places)> = Vec::new();
         let mut known: HashMap<(&str, &str), Vec<(&api::PodAffinityTerm, usize)>> = HashMap::new();
         for pod in scene.staying.values().flatten().copied() {
             for raw in pod.scheduling.pod_anti_affinity() {
@@ -131,20 +131,20 @@ impl<'a> Guards<'a> {
                     Some((_, index)) => *index,
                     None => {
                         let term = Term::read(raw, pod, scene);
-                        same.push((raw, guards.len()));
-                        guards.push((term, Places::new()));
-                        guards.len() - 1
+                        same.push((raw, anti_affinities.len()));
+                        anti_affinities.push((term, Places::new()));
+                        anti_affinities.len() - 1
                     }
                 };
-                note(&mut guards[index].1, value, pod);
+                note(&mut anti_affinities[index].1, value, pod);
             }
         }
-        Self(guards)
+        Self(anti_affinities)
     }
 }
 
 /// Where the pods that stay exclude or require a new pod.
-pub struct Walls<'a> {
+pub struct PodAffinity<'a> {
     against: Vec<(&'a str, Places<'a>, Option<&'static str>)>,
     priority: i32,
     /// Topology keys of the pod's own affinity, each with the values where matching pods run and stay.
@@ -153,9 +153,9 @@ pub struct Walls<'a> {
     apart: FilterResult,
 }
 
-impl<'a> Walls<'a> {
-    pub fn of(pod: &'a Pod, scene: &Scene<'a>, guards: &Guards<'a>) -> Self {
-        let kept_out = guards.0.iter().filter(|(term, _)| term.matches(pod));
+impl<'a> PodAffinity<'a> {
+    pub fn of(pod: &'a Pod, scene: &Scene<'a>, anti_affinities: &AntiAffinities<'a>) -> Self {
+        let kept_out = anti_affinities.0.iter().filter(|(term, _)| term.matches(pod));
         let kept_out = kept_out.map(|(term, places)| (term.key, places.clone(), term.doubt));
         let own = pod.scheduling.pod_anti_affinity().iter().map(|raw| {
             let term = Term::read(raw, pod, scene);
@@ -187,13 +187,13 @@ impl<'a> Walls<'a> {
             self.apart
         };
         let against = self.against.iter();
-        let walls = against.filter_map(|(key, places, doubt)| Some((places.get(here(key)?)?, doubt)));
-        let walls = walls.map(|(holder, doubt)| match (*holder, *doubt) {
+        let conflicts = against.filter_map(|(key, places, doubt)| Some((places.get(here(key)?)?, doubt)));
+        let conflicts = conflicts.map(|(holder, doubt)| match (*holder, *doubt) {
             (_, Some(doubt)) => FilterResult::Unsure(doubt),
             (Some(priority), _) if priority >= self.priority => FilterResult::No(ANTI_AFFINITY),
             _ => FilterResult::Later(ANTI_AFFINITY),
         });
-        walls.fold(company, FilterResult::and)
+        conflicts.fold(company, FilterResult::and)
     }
 }
 

@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// One Deployment with its planned pods.
-pub struct Case<'a> {
+pub struct DeploymentPods<'a> {
     pub facts: &'a Facts,
     pub scaling: &'a Scaling,
     pub deployment: &'a Deployment,
@@ -24,7 +24,7 @@ pub struct Case<'a> {
     pub force: bool,
 }
 
-impl<'a> Case<'a> {
+impl<'a> DeploymentPods<'a> {
     /// The run that left its surge unfinished.
     pub fn unfinished(&self) -> Option<String> {
         self.deployment.record.this().map(|record| record.run.clone())
@@ -44,7 +44,7 @@ impl<'a> Case<'a> {
 }
 
 /// Returns why a surge is not possible.
-type Check = fn(&Case<'_>) -> Option<String>;
+type Check = fn(&DeploymentPods<'_>) -> Option<String>;
 
 /// In the order in which the reasons are reported.
 pub const CHECKS: [Check; 10] = [
@@ -60,7 +60,7 @@ pub const CHECKS: [Check; 10] = [
     room_and_budget,
 ];
 
-fn another_run(case: &Case) -> Option<String> {
+fn another_run(case: &DeploymentPods) -> Option<String> {
     match &case.deployment.record {
         Recorded::Absent => None,
         Recorded::Invalid => Some(format!("its annotation {SURGE} is invalid; check it, and remove it")),
@@ -72,22 +72,22 @@ fn another_run(case: &Case) -> Option<String> {
     }
 }
 
-fn deleting(case: &Case) -> Option<String> {
+fn deleting(case: &DeploymentPods) -> Option<String> {
     case.deployment.deleting.then(|| "it is being deleted".into())
 }
 
-fn strategy(case: &Case) -> Option<String> {
+fn strategy(case: &DeploymentPods) -> Option<String> {
     case.deployment.never_more.map(Into::into)
 }
 
 /// An unfinished surge looks like an unfinished rollout, but does not count as one.
-fn rollout(case: &Case) -> Option<String> {
+fn rollout(case: &DeploymentPods) -> Option<String> {
     let unsettled = case.deployment.unsettled.clone();
     unsettled.filter(|_| case.unfinished().is_none())
 }
 
 /// The command after which a surge may be possible.
-pub fn way(case: &Case) -> Option<String> {
+pub fn way(case: &DeploymentPods) -> Option<String> {
     rollout(case)?;
     let Deployment { namespace, name, .. } = case.deployment;
     let (before, verb) = match case.deployment.paused {
@@ -98,7 +98,7 @@ pub fn way(case: &Case) -> Option<String> {
     Some(format!("{before}: {command}"))
 }
 
-fn volumes(case: &Case) -> Option<String> {
+fn volumes(case: &DeploymentPods) -> Option<String> {
     let claims = case.pods.iter().flat_map(|pod| &pod.claims);
     let mut claims = claims.filter(|claim| !claim.ephemeral);
     let Seen::Known(shared) = &case.scaling.shared_claims else {
@@ -110,18 +110,18 @@ fn volumes(case: &Case) -> Option<String> {
     Some(format!("its volume claim {} can be used on one node only", claim.name))
 }
 
-fn host_ports(case: &Case) -> Option<String> {
+fn host_ports(case: &DeploymentPods) -> Option<String> {
     let mut ports = case.pods.iter().flat_map(|p| &p.scheduling.host_ports);
     let (protocol, _, port) = ports.next()?;
     Some(format!("its pods use host port {port}/{protocol}"))
 }
 
-fn tolerations(case: &Case) -> Option<String> {
+fn tolerations(case: &DeploymentPods) -> Option<String> {
     let tolerates = case.pods.iter().any(|p| p.tolerates_cordon());
     tolerates.then(|| "its pods tolerate the cordon, so replacements may start on the same node".into())
 }
 
-fn autoscaler(case: &Case) -> Option<String> {
+fn autoscaler(case: &DeploymentPods) -> Option<String> {
     if let Seen::Unknown { reason, .. } = &case.scaling.scalers {
         return Some(format!("cannot read autoscalers, which could undo the surge: {reason}"));
     }
@@ -146,7 +146,7 @@ fn autoscaler(case: &Case) -> Option<String> {
 
 /// Scoped quotas, which count only some of the pods, are not checked here: if the server denies the pods, the surge is
 /// undone.
-fn quota(case: &Case) -> Option<String> {
+fn quota(case: &DeploymentPods) -> Option<String> {
     let (Seen::Known(quotas), None) = (&case.scaling.quotas, case.unfinished()) else {
         return None;
     };
@@ -170,7 +170,7 @@ fn quota(case: &Case) -> Option<String> {
     short.next()
 }
 
-fn room_and_budget(case: &Case) -> Option<String> {
+fn room_and_budget(case: &DeploymentPods) -> Option<String> {
     if case.unfinished().is_some() {
         return None;
     }

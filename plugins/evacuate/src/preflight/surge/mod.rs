@@ -11,7 +11,7 @@ use upkeep::{
     ui::plural,
 };
 
-use self::checks::{CHECKS, Case, way};
+use self::checks::{CHECKS, DeploymentPods, way};
 use super::capacity;
 use crate::{
     engine::surge::Planned,
@@ -77,7 +77,7 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
     for (deployment, group) in groups.into_values() {
         let mut known = BTreeSet::new();
         let budgets = group.iter().filter_map(|c| c.budget).filter(|b| known.insert(&b.uid));
-        let case = Case {
+        let case = DeploymentPods {
             facts,
             scaling,
             deployment,
@@ -173,7 +173,7 @@ fn surged<'a>(facts: &'a Facts, pod: &Pod) -> Option<&'a Deployment> {
 }
 
 impl Surges {
-    fn add(&mut self, case: &Case<'_>) {
+    fn add(&mut self, case: &DeploymentPods<'_>) {
         let deployment = case.deployment;
         let name = deployment.reference();
         let count = case.pods.len();
