@@ -154,6 +154,29 @@ fn no_import_runs_up() {
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
 }
 
+/// They get the time as an argument, so that tests can choose it.
+#[test]
+fn rooms_that_decide_read_no_clock() {
+    let plugins = Path::new(env!("CARGO_MANIFEST_DIR")).join("../plugins");
+    let rooms = [
+        "evacuate/src/rules",
+        "evacuate/src/engine",
+        "evacuate/src/preflight",
+        "finalize/src/diagnose",
+        "finalize/src/ladder",
+        "finalize/src/scan",
+        "cni-purge/src/decide",
+        "etcd-status/src/decide",
+    ];
+    let is_test = Regex::new(r"/(tests|sim|random)\b").unwrap();
+    let reads_clock = |file: &PathBuf| {
+        let name = file.strip_prefix(&plugins).unwrap().to_string_lossy();
+        !is_test.is_match(&name) && std::fs::read_to_string(file).unwrap().contains("::now()")
+    };
+    let all = rooms.iter().flat_map(|room| files(&plugins.join(room)));
+    assert_eq!(all.filter(reads_clock).collect::<Vec<_>>(), Vec::<PathBuf>::new());
+}
+
 #[test]
 fn paths_are_found_in_any_form() {
     let text = "use crate::{a::{b, c::D}, e};\nuse super::f::G;\n// crate::h::i\nfn x() { crate::j::k(1) }\nuse crate::l as m;\n";

@@ -73,6 +73,17 @@ fn states_of_evacuate_are_explained() {
     assert_eq!(explained("docs/evacuate.md", "\n## States\n"), states);
 }
 
+#[test]
+fn states_of_finalize_are_explained() {
+    let (code, page) = (
+        read("plugins/finalize/src/render/document.rs"),
+        read("docs/finalize.md"),
+    );
+    let row = page.lines().find_map(|line| line.strip_prefix("| `state` |")).unwrap();
+    let states = found(r#"State::.* => \("([a-z]+)""#, &code);
+    assert_eq!(found("`([a-z]+)`", row), states);
+}
+
 /// The table in docs/development.md with the files of a plugin where ids are decided: the file, its code, and the ids.
 fn places(plugin: &str) -> Vec<(String, String, BTreeSet<String>)> {
     let text = read("docs/development.md");

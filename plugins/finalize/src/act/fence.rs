@@ -33,7 +33,7 @@ struct Fence {
 }
 
 /// A node as it is now.
-struct Seen {
+struct CheckedNode {
     node: Value,
     /// Why it must not be tainted.
     doubt: Option<String>,
@@ -134,7 +134,7 @@ impl Actions<'_> {
         let mut done = Vec::new();
         for fence in fences {
             let is_over = match self.check(&fence, false).await {
-                Ok(Some(Seen { node, doubt: Some(why) })) => {
+                Ok(Some(CheckedNode { node, doubt: Some(why) })) => {
                     let key = Key::cluster("", "nodes", &fence.node);
                     // Without our annotation on the node, the request with the taint may still be on its way.
                     let removed = self.untaint(&key, &node).await.unwrap_or(None);
@@ -154,7 +154,7 @@ impl Actions<'_> {
 
     /// The node as it is now. Nothing if it was deleted. `count`: also judge how many other nodes have stopped
     /// reporting, which only matters before the taint.
-    async fn check(&self, fence: &Fence, count: bool) -> std::result::Result<Option<Seen>, ApiFailure> {
+    async fn check(&self, fence: &Fence, count: bool) -> std::result::Result<Option<CheckedNode>, ApiFailure> {
         let node = Query::Get(Key::cluster("", "nodes", &fence.node));
         let lease = Query::Get(Key::of_lease(LEASE_NAMESPACE, &fence.node));
         let queries = [node.clone(), lease.clone()].into_iter();
@@ -179,7 +179,7 @@ impl Actions<'_> {
             unavailable,
         };
         let doubt = node::doubt_since(&kubelet, fence.renewed.map(Timestamp::as_millisecond));
-        Ok(Some(Seen {
+        Ok(Some(CheckedNode {
             node,
             doubt: doubt.map(|doubt| doubt.to_string()),
         }))

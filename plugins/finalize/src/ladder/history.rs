@@ -26,12 +26,8 @@ pub enum Outcome {
 }
 
 impl Attempt {
-    pub fn new(step: Step, outcome: Outcome) -> Self {
-        Self {
-            step,
-            outcome,
-            at: Timestamp::now(),
-        }
+    pub fn new(step: Step, outcome: Outcome, at: Timestamp) -> Self {
+        Self { step, outcome, at }
     }
 
     pub fn is_done(&self) -> bool {
@@ -73,8 +69,8 @@ impl History {
         self.attempts.push(attempt);
     }
 
-    pub fn declined(&mut self, steps: Vec<Step>) {
-        let attempts = steps.into_iter().map(|step| Attempt::new(step, Outcome::Declined));
+    pub fn declined(&mut self, steps: Vec<Step>, at: Timestamp) {
+        let attempts = steps.into_iter().map(|step| Attempt::new(step, Outcome::Declined, at));
         self.attempts.extend(attempts);
     }
 
@@ -129,7 +125,7 @@ mod tests {
             leaves: Vec::new(),
             fix,
         };
-        Attempt::new(step, outcome)
+        Attempt::new(step, outcome, Timestamp::UNIX_EPOCH)
     }
 
     fn key() -> Key {

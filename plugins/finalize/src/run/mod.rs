@@ -227,7 +227,9 @@ impl<'a> Run<'a> {
             Decision::DryRun(chosen) => return Err(steps::dry_run(ui, chosen, actions).await),
             Decision::Show(chosen) => {
                 steps::announce(ui, &chosen, " (dry run)");
-                let attempts = chosen.into_iter().map(|step| Attempt::new(step, Outcome::Done));
+                let attempts = chosen
+                    .into_iter()
+                    .map(|step| Attempt::new(step, Outcome::Done, Timestamp::now()));
                 return Err(Stop {
                     end: End::Explained,
                     dry_run: attempts.collect(),
@@ -261,7 +263,7 @@ impl<'a> Run<'a> {
                     return Err(answer.err().unwrap_or(End::TimedOut).into());
                 };
                 if !is_confirmed {
-                    history.declined(chosen);
+                    history.declined(chosen, Timestamp::now());
                     let changed = has_changed(actions, history.attempts());
                     return Err(End::Declined { changed }.into());
                 }

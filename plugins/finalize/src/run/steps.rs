@@ -1,6 +1,7 @@
 //! Announces steps, asks about them, and makes them.
 
 use futures::StreamExt as _;
+use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     Error,
     report::Finding,
@@ -84,7 +85,7 @@ pub async fn dry_run(ui: &Ui, steps: Vec<Step>, actions: &Actions<'_>) -> Stop {
                 Outcome::Failed(error.headline().to_owned())
             }
         };
-        stop.dry_run.push(Attempt::new(step, outcome));
+        stop.dry_run.push(Attempt::new(step, outcome, Timestamp::now()));
     }
     stop
 }
@@ -124,7 +125,7 @@ impl Run<'_> {
                 }
                 Ok(()) => {
                     is_changed = true;
-                    history.done(Attempt::new(step, Outcome::Done));
+                    history.done(Attempt::new(step, Outcome::Done, Timestamp::now()));
                 }
             }
         }
@@ -157,5 +158,5 @@ impl Run<'_> {
 fn failed(ui: &Ui, step: Step, ActionError { error, failure }: ActionError, history: &mut History) {
     ui.warning(&escape(&error.to_string()));
     let outcome = Outcome::Failed(error.headline().to_owned());
-    history.failed(Attempt::new(step, outcome), failure);
+    history.failed(Attempt::new(step, outcome, Timestamp::now()), failure);
 }

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     diagnose::{Answered, Cause, Draft, Liveness, Lookup, Unknown},
     facts::{ApiFailure, Item},
-    knowledge::{Entry, Risk},
+    knowledge::{Basis, Entry, Risk},
     remedy::{Fix, Force, Remedy},
 };
 
@@ -111,6 +111,9 @@ pub fn remove(lookup: &Lookup<'_>, item: Item<'_>, name: &str, entry: Option<&En
         via_status: via == Via::Status,
     };
     let lost = match entry {
+        Some(entry) if entry.basis.is_some_and(|basis| basis != Basis::Code) => {
+            format!("; {} (not verified in the source code)", entry.stripped)
+        }
         Some(entry) => format!("; {}", entry.stripped),
         None => "; the consequences are unknown".to_owned(),
     };

@@ -173,7 +173,7 @@ impl<'s> Simulation<'s> {
                     self.yes -= 1;
                     self.apply(&consent, chosen)?;
                 }
-                Decision::Confirm(chosen) => self.history.declined(chosen),
+                Decision::Confirm(chosen) => self.history.declined(chosen, self.now()),
             }
         }
         Err(TestCaseError::fail("it does not end"))
@@ -225,10 +225,7 @@ impl<'s> Simulation<'s> {
                 Err(failure) => Err(failure),
             };
             let at = self.now();
-            let attempt = |outcome| Attempt {
-                at,
-                ..Attempt::new(chosen, outcome)
-            };
+            let attempt = |outcome| Attempt::new(chosen, outcome, at);
             match made {
                 Ok(()) => self.history.done(attempt(Outcome::Done)),
                 Err(failure) => self.history.failed(attempt(Outcome::Failed("refused".into())), failure),

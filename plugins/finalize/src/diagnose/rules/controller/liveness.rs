@@ -161,7 +161,25 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
-    use crate::{diagnose::testing::deployment, facts::ReadWorkload};
+    use crate::{
+        diagnose::testing::{Cluster, deployment, lease},
+        facts::ReadWorkload,
+    };
+
+    #[test]
+    fn a_lease_is_renewed_or_given_up() {
+        let cluster = || Cluster::of("configmaps", serde_json::json!({"metadata": {"name": "x"}}));
+        let renewed = |ago| cluster().with("leases", lease("keeper", ago));
+        for (cluster, wanted) in [
+            (renewed(45), Liveness::Alive),
+            (renewed(46), Liveness::Dead),
+            (cluster(), Liveness::Unknown),
+            (renewed(46).forbids("get leases"), Liveness::Unreadable),
+        ] {
+            let found = cluster.settle(|lookup| by_lease(lookup, "kube-system", "keeper").ok());
+            assert_eq!(found.unwrap().0, wanted);
+        }
+    }
 
     #[test]
     fn one_of_several_candidates() {

@@ -242,7 +242,36 @@ fn shortest(edges: &[Vec<usize>], part: &[usize], start: usize) -> Vec<usize> {
 mod tests {
     #![allow(clippy::indexing_slicing)]
 
+    use serde_json::json;
+
     use super::*;
+    use crate::diagnose::testing::{Cluster, deleting, lease};
+
+    #[test]
+    fn owners_that_wait_for_each_other() {
+        let owned = |name: &str, owner: &str| {
+            let mut object = deleting(name, &[FOREGROUND], json!({}));
+            object["metadata"]["ownerReferences"] = json!([{"apiVersion": "v1", "kind": "ConfigMap", "name": owner,
+                "uid": owner, "blockOwnerDeletion": true}]);
+            object
+        };
+        let cluster = |owner_of_a: &str, renewed| {
+            Cluster::of("configmaps", owned("a", owner_of_a))
+                .with("configmaps", owned("b", "a"))
+                .with("leases", lease("kube-controller-manager", renewed))
+        };
+        for (cluster, wanted) in [
+            (cluster("b", 1), "owner-circle: UnblockOwner"),
+            (cluster("b", 600), "owner-circle (Dead): RemoveFinalizer"),
+            (
+                cluster("b", 1).forbids("get leases"),
+                "owner-circle (Unreadable): UnblockOwner",
+            ),
+            (cluster("other", 1), "finalizer (Alive): RemoveFinalizer"),
+        ] {
+            assert_eq!(cluster.roots(), [wanted]);
+        }
+    }
 
     #[test]
     fn components_with_a_cycle() {
