@@ -6,7 +6,7 @@
 #[path = "notes/seat.rs"]
 mod seat;
 
-use std::{fs, thread, time::Instant};
+use std::{fs, os::unix::fs::MetadataExt as _, thread, time::Instant};
 
 use serde_json::Value;
 use testsupport::{DEFAULT_TIMEOUT, Kubeadm, wait_for};
@@ -73,6 +73,7 @@ fn a_healthy_cluster_and_its_secrets(seat: &Seat<'_>) {
         saved.contains("\"cp3\":\"10.77.0.13\"") && !seat.has_secret(&saved),
         "{saved}"
     );
+    assert_eq!(fs::metadata(state.join("nodes.jsonl")).unwrap().mode() & 0o777, 0o600);
     assert_eq!(fs::read_dir(state).unwrap().count(), 1);
 }
 

@@ -71,6 +71,11 @@ fn traces(host: &TestHost) -> Vec<String> {
     all
 }
 
+fn wait_for_traces(host: &TestHost, wanted: &[&str]) {
+    let what = format!("{} to have only {wanted:?}", host.name);
+    wait_for(what, DEFAULT_TIMEOUT, || (traces(host) == wanted).then_some(()));
+}
+
 #[test]
 fn logins_that_fail_have_a_reason_and_the_next_command() {
     if !TestHosts::can_run() {
@@ -122,6 +127,7 @@ fn logins_that_fail_have_a_reason_and_the_next_command() {
     let error = failure(&args);
     assert!(matches!(error, HostError::HostKey(_)), "{error:?}");
     assert!(error.evidence().next.contains("ssh-keygen -f "), "{error:?}");
+    wait_for_traces(host, &[]);
 }
 
 #[test]
@@ -140,6 +146,7 @@ fn sudo_works_without_a_password_only() {
     bed.host(1).sudo_denied();
     let error = wait(host.run(id, b"", LIMIT)).unwrap_err();
     assert!(matches!(error, HostError::Sudo(_)), "{error:?}");
+    wait_for_traces(bed.host(1), &[]);
 }
 
 #[test]
@@ -198,8 +205,8 @@ fn files_are_written_whole_or_not_at_all() {
     assert!(matches!(error, HostError::Script(_)), "{error:?}");
     assert_eq!(error.evidence().next, "free disk space on the node");
     assert_eq!(read().as_deref(), Some(&content[..]));
-    assert_eq!(fs::read_dir(&folder).unwrap().count(), 1);
     bed.host(1).empty_disk();
+    wait_for_traces(bed.host(1), &[&format!("{path} {}", content.len())]);
 
     bed.host(1).read_only_etc();
     let error = write("/etc/file", content).unwrap_err();

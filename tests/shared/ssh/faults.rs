@@ -7,12 +7,7 @@ use std::{env, fs, thread};
 use testsupport::{DEFAULT_TIMEOUT, Hosts as TestHosts, Ran, TestHost, stretched, wait_for};
 use upkeep::ssh::{HostError, Script};
 
-use super::{LIMIT, NOTHING, connect, parse, traces, wait, wait_for_command, wait_for_last_process};
-
-fn wait_for_traces(host: &TestHost, wanted: &[&str]) {
-    let what = format!("{} to have only {wanted:?}", host.name);
-    wait_for(what, DEFAULT_TIMEOUT, || (traces(host) == wanted).then_some(()));
-}
+use super::{LIMIT, NOTHING, connect, parse, traces, wait, wait_for_command, wait_for_last_process, wait_for_traces};
 
 /// The steps are the login, the start of a command, an upload and a download.
 #[test]

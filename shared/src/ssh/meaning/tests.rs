@@ -119,6 +119,9 @@ fn other_codes_come_from_sudo_or_the_login_shell() {
     assert!(!next("sudo is not installed\n").contains("NOPASSWD"));
     let error = explain(&place(), 1, "This account is currently not available.\n");
     assert!(matches!(error, HostError::Shell(_)));
+    let error = explain(&place(), 127, "bash: line 1: sh: command not found\n");
+    assert!(matches!(error, HostError::Shell(_)));
+    assert!(error.evidence().next.ends_with("to see what the login shell prints"));
 }
 
 #[test]
