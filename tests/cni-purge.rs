@@ -18,6 +18,10 @@ mod faults;
 mod input;
 #[path = "cni-purge/nodes_only.rs"]
 mod nodes_only;
+#[path = "cni-purge/objects.rs"]
+mod objects;
+#[path = "cni-purge/plugin_errors.rs"]
+mod plugin_errors;
 #[path = "cni-purge/rescue.rs"]
 mod rescue;
 #[path = "cni-purge/scenarios.rs"]

@@ -200,6 +200,46 @@ fn hosts_and_connections_fail_at_every_step() {
     bed.purge(&["--nodes-only"]).expect(0).says("nothing of Calico is left");
 }
 
+/// `rm --one-file-system` does not stop at a bind mount of the same file system.
+#[test]
+fn data_that_are_mounted_behind_a_symbolic_link_stay() {
+    const MOUNT: &str = "mkdir -p /var/data /var/snap/microk8s/123/var/lib/calico/data && echo kept >/var/data/file &&
+        ln -s 123 /var/snap/microk8s/current && mount --bind /var/data /var/snap/microk8s/123/var/lib/calico/data";
+    let Some(bed) = Bed::start(1) else {
+        return;
+    };
+    let host = bed.hosts.host(1);
+    host.exec(&["sh", "-c", MOUNT]).expect(0);
+    bed.purge(&["--nodes-only"]).expect(0).says("node/cp1 cleaned");
+    assert_eq!(host.exec(&["cat", "/var/data/file"]).stdout, "kept\n");
+    host.exec(&["test", "-e", "/var/snap/microk8s/123/var/lib/calico"])
+        .expect(1);
+}
+
+/// iptables-save skips a table that has a rule of nft.
+#[test]
+fn rules_of_nft_hide_a_table_from_iptables() {
+    let Some(bed) = Bed::start(1) else {
+        return;
+    };
+    let host = bed.hosts.host(1);
+    let rule = "ct state established accept";
+    let add = format!("add chain ip filter site; add rule ip filter site {rule}");
+    host.exec(&["nft", &add]).expect(0);
+    host.exec(&["iptables-nft-save"]).says("`filter' is incompatible");
+
+    bed.purge(&["--nodes-only"]).expect(0).says("node/cp1 cleaned");
+    let table = host.exec(&["nft", "list table ip filter"]).expect(0);
+    table
+        .says(rule)
+        .says_nothing_of("jump cali-INPUT")
+        .says_nothing_of("4789");
+
+    host.exec(&["nft", "flush chain ip filter site; delete chain ip filter site"])
+        .expect(0);
+    bed.assert_clean();
+}
+
 /// A node finishes the step that it has begun, and no node begins another one.
 #[test]
 fn an_interrupted_removal_begins_no_step() {
@@ -222,7 +262,7 @@ fn an_interrupted_removal_begins_no_step() {
         .finish()
         .expect(130)
         .says("node/cp1 still has ")
-        .says("hint: re-run the same command to continue")
+        .says("error: interrupted\n  hint: re-run the same command to continue")
         .says("node/cp2 cleaned");
     assert_state(saving, &before);
     bed.purge(&["--nodes-only"]).expect(0).says("node/cp1 cleaned");
@@ -278,7 +318,7 @@ fn commands_and_the_api_server_end_at_any_time() {
     hosts.into_iter().for_each(release);
     let seen = both.map(|command| {
         let seen = command.finish().expect(4);
-        seen.says("API objects were not deleted or repaired, because").text()
+        seen.says("API objects were not deleted, because").text()
     });
     // The hosts could be the reason.
     assert!(

@@ -12,6 +12,25 @@ use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Live, Options, Ran
 /// Creates what Kubernetes and other programs have on a node.
 pub const SITE: [&str; 3] = ["sh", "-c", include_str!("site.sh")];
 
+/// Changes rules all the time, as kube-proxy does.
+pub struct Writer<'a>(&'a TestHost, Live);
+
+impl<'a> Writer<'a> {
+    pub fn start(host: &'a TestHost) -> Self {
+        Self(
+            host,
+            Live::start(host.command(&["sh", "-c", include_str!("writer.sh")])),
+        )
+    }
+
+    /// Fails if another program has undone one of its changes.
+    #[track_caller]
+    pub fn stop(self) {
+        self.0.exec(&["touch", "/run/stop"]).expect(0);
+        self.1.finish().expect(0);
+    }
+}
+
 /// The folder of CNI configurations.
 const CONFIGS: &str = "etc/cni/net.d";
 

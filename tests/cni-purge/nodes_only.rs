@@ -4,7 +4,7 @@ use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Live, Options, wai
 
 use crate::{
     calico::install,
-    kit::{SITE, plain, run},
+    kit::{SITE, Writer, plain, run},
     state::{assert_state, state},
 };
 
@@ -75,15 +75,14 @@ fn nodes_are_as_if_they_never_had_calico() {
     // kube-proxy changes rules at the same time, and `cp3` must not lose its connection.
     locked.exec(&["sh", "-c", LOCK]).expect(0);
     let before = state(locked);
-    let writers = [first, second].map(|host| Live::start(host.command(&["sh", "-c", include_str!("writer.sh")])));
+    let writers = [first, second].map(Writer::start);
     purge(&["--yes"])
         .expect(4)
         .says("node/cp1 cleaned")
         .says("node/cp2 cleaned")
         .says("the node has restored it");
     for (host, writer) in [first, second].into_iter().zip(writers) {
-        host.exec(&["touch", "/run/stop"]).expect(0);
-        writer.finish().expect(0);
+        writer.stop();
         assert_state(host, &wanted);
     }
     assert_state(locked, &before);

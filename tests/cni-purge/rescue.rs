@@ -1,9 +1,7 @@
 //! `--rescue`: Calico was deleted while pods were running, so that none of them can stop.
 
-use std::process::Command;
-
-use serde_json::{Value, json};
-use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, TestHost, wait_for};
+use serde_json::Value;
+use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, TestHost, wait_for};
 
 use crate::{
     faults::{HOLD, fail, faults, release},
@@ -39,13 +37,13 @@ const LOSE_RESULT: [&str; 3] = [
     truncate --size=0 /var/lib/cni/results/k8s-pod-network-*",
 ];
 
-/// With real kubelets, container runtimes, agents and CNI plugins. cp3 has an old runtime.
+/// With real kubelets, container runtimes, agents and CNI plugins. cp3 has an old runtime, and only cp4 has no fault.
 #[test]
 fn pods_that_cannot_stop_after_calico_was_deleted() {
     if !Kubelet::can_run_with(&CNI_TOOLS) {
         return;
     }
-    let bed = Hosts::start(3);
+    let bed = Hosts::start(4);
     for host in bed.iter() {
         host.exec(&SITE).expect(0);
     }
@@ -85,16 +83,23 @@ fn pods_that_cannot_stop_after_calico_was_deleted() {
     let user = vec![format!("--kubeconfig={}", user.display())];
     let login = [bed.flags(), bed.addresses(), user].concat();
     // The findings name the command that helps.
-    run(&cluster, &login, &["doctor", "--only=C05,C08,C09,C10"])
-        .expect(1)
-        .says("'kubectl cni-purge calico --rescue --");
+    let seen = run(&cluster, &login, &["doctor", "--only=C05,C08,C09,C10"]).expect(1);
+    for text in [
+        " C05 ",
+        " C08 ",
+        " C09 ",
+        " C10 ",
+        "'kubectl cni-purge calico --rescue --",
+    ] {
+        seen.says(text);
+    }
     // While pods are stopped, the first host loses the connection, the second one its container runtime, and then the command
     // is killed.
     let [first, second, third] = [1, 2, 3].map(|number| bed.host(number));
     for (host, fault) in [(first, LOSE_OWN), (second, LOSE_RUNTIME), (third, HOLD)] {
         fail(host, STOP[0], STOP[1], "1", fault);
     }
-    let mut killed = plain(&["calico", "--rescue", "--yes"]);
+    let mut killed = plain(&["calico", "--rescue", "--yes", "--node=cp1,cp2,cp3"]);
     killed.envs(cluster.env()).args(&login);
     let mut killed = Live::start(killed);
     wait_for("the faults on all hosts", DEFAULT_TIMEOUT, || {
@@ -117,11 +122,8 @@ fn pods_that_cannot_stop_after_calico_was_deleted() {
     ] {
         seen.says(text);
     }
-    // It has waited for the kubelets.
-    for host in bed.iter() {
-        let pod = cluster.get("v1/Pod", "default", &format!("web-{}", host.name));
-        assert_eq!(pod, None);
-    }
+    // It has stopped this pod, so it has waited for its kubelet.
+    assert_eq!(cluster.get("v1/Pod", "default", "web-cp4"), None);
     wait_for("the end of all pods", DEFAULT_TIMEOUT, || {
         cluster.list("v1/Pod", "", "").is_empty().then_some(())
     });
@@ -147,66 +149,4 @@ fn pods_that_cannot_stop_after_calico_was_deleted() {
     let resources = cluster.list("apiextensions.k8s.io/v1/CustomResourceDefinition", "", "");
     assert_eq!(resources, Vec::<Value>::new());
     rescue().expect(0).says("nothing of Calico is left");
-}
-
-/// The definitions can have their own manifest, which was not deleted.
-#[test]
-fn policies_of_users_are_named_before_they_are_deleted() {
-    if !Hosts::can_run_with(&CNI_TOOLS) {
-        return;
-    }
-    let bed = Hosts::start(1);
-    bed.host(1).exec(&SITE).expect(0);
-    let cluster = Cluster::start(Options {
-        controller_manager: false,
-        scheduler: false,
-        kwok: false,
-        ..Options::default()
-    });
-    let schema = json!({"type": "object", "x-kubernetes-preserve-unknown-fields": true});
-    cluster.create(json!({
-        "apiVersion": "apiextensions.k8s.io/v1",
-        "kind": "CustomResourceDefinition",
-        "metadata": {"name": "globalnetworkpolicies.crd.projectcalico.org"},
-        "spec": {
-            "group": "crd.projectcalico.org",
-            "scope": "Cluster",
-            "names": {"plural": "globalnetworkpolicies", "singular": "globalnetworkpolicy", "kind": "GlobalNetworkPolicy"},
-            "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": schema}}],
-        },
-    }));
-    let kind = "crd.projectcalico.org/v1/GlobalNetworkPolicy";
-    // Without quotes, kubectl would read `on` as a boolean.
-    let spec = json!({"order": 100, "selector": "on"});
-    cluster.create(json!({
-        "apiVersion": "crd.projectcalico.org/v1",
-        "kind": "GlobalNetworkPolicy",
-        "metadata": {"name": "default-deny"},
-        "spec": spec,
-    }));
-
-    let login = [bed.flags(), bed.addresses()].concat();
-    let rescue = |args: &[&str]| run(&cluster, &login, &[&["calico", "--rescue"], args].concat());
-    // Nobody can confirm it.
-    let seen = rescue(&["-o", "json"]).expect(3).json();
-    let policy = "globalnetworkpolicy.crd.projectcalico.org/default-deny";
-    assert_eq!(seen["policies"], json!({"count": 1, "names": [policy]}), "{seen:#}");
-    assert_eq!(seen["exitCode"], 3);
-    assert!(cluster.get(kind, "", "default-deny").is_some());
-
-    let seen = rescue(&["--yes", "-o", "json"]).expect(0);
-    seen.says(&format!(
-        "this also deletes policies of users, after a backup: {policy}"
-    ));
-    let resources = cluster.list("apiextensions.k8s.io/v1/CustomResourceDefinition", "", "");
-    assert_eq!(resources, Vec::<Value>::new());
-
-    // kubectl can only create the policy when the API server serves its definition again.
-    let backup = seen.json()["backup"].as_str().unwrap().to_owned();
-    wait_for("kubectl to apply the backup", DEFAULT_TIMEOUT, || {
-        let mut apply = Command::new(cluster.kubectl());
-        apply.envs(cluster.env()).args(["apply", "-f", &backup]);
-        (Ran::to_the_end(apply, DEFAULT_TIMEOUT).code == Some(0)).then_some(())
-    });
-    assert_eq!(cluster.get(kind, "", "default-deny").unwrap()["spec"], spec);
 }

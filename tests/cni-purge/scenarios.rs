@@ -7,7 +7,7 @@ use serde_json::json;
 use testsupport::{CNI_TOOLS, Cluster, Hosts, Live, Options, TestHost};
 
 use crate::{
-    kit::plain,
+    kit::{Writer, plain},
     state::{assert_state, state},
 };
 
@@ -67,6 +67,7 @@ fn other_cnis_leave_nothing() {
     });
     let wanted = state(twin);
 
+    let writers: Vec<Writer<'_>> = bed.iter().take(SCENARIOS.len()).map(Writer::start).collect();
     // Each command removes one CNI, and all run at the same time.
     let purges = ["flannel", "canal", "calico", "cilium"].map(|cni| {
         let hosts = bed.iter().zip(SCENARIOS).filter(|(_, (had, _))| *had == cni);
@@ -81,6 +82,7 @@ fn other_cnis_leave_nothing() {
             seen.says(&format!("node/{node} cleaned"));
         }
     }
+    writers.into_iter().for_each(Writer::stop);
     for host in bed.iter() {
         assert_state(host, &wanted);
     }

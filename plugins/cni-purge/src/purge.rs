@@ -29,6 +29,7 @@ use crate::{
 
 /// How many tools a warning names.
 const OWNERS: usize = 5;
+const CONTINUE: &str = "re-run the same command to continue";
 
 /// Removes a CNI, or shows what a removal would do.
 ///
@@ -144,6 +145,7 @@ impl Run<'_> {
                 return render::document::show(ui, format, dry_run, preview, &Report::default(), Exit::Done);
             }
             render::commands::show(ui, preview);
+            ui.status("nothing was changed (dry run)");
             return Ok(Exit::Done);
         }
         let backup = match self.confirmed().await {
@@ -157,13 +159,16 @@ impl Run<'_> {
         else {
             let text = "interrupted; nodes finish their current step without a connection";
             let error = Error::new(signal.get().unwrap_or(Exit::Interrupted), text);
-            return Err(error.hint("re-run the same command to continue"));
+            return Err(error.hint(CONTINUE));
         };
         let exit = report.exit(preview, signal.get());
         render::report::end(ui, preview, &report);
-        match format.is_document() {
-            true => render::document::show(ui, format, dry_run, preview, &report, exit),
-            false => Ok(exit),
+        if format.is_document() {
+            render::document::show(ui, format, dry_run, preview, &report, exit)?;
+        }
+        match signal.get() {
+            Some(signal) => Err(Error::new(signal, "interrupted").hint(CONTINUE)),
+            None => Ok(exit),
         }
     }
 

@@ -64,7 +64,10 @@ async fn none_left(
             }
             Ok(Event::InitApply(pod) | Event::Apply(pod)) => {
                 let uid = pod.uid().unwrap_or_default();
-                if pod.metadata.deletion_timestamp.is_some() && uids.contains(uid.as_str()) {
+                // When kubelet has finished, it sets the grace period to 0. Then only finalizers hold the pod.
+                let grace = pod.metadata.deletion_grace_period_seconds;
+                left.remove(&uid);
+                if grace.is_some_and(|seconds| seconds > 0) && uids.contains(uid.as_str()) {
                     let namespace = pod.namespace().unwrap_or_default();
                     let name = ObjRef::namespaced("pod", &namespace, &pod.name_any(), &uid).to_string();
                     left.insert(uid, name);
@@ -101,6 +104,7 @@ mod tests {
         let mut metadata = json!({"namespace": "default", "name": name, "uid": name});
         if is_terminating {
             metadata["deletionTimestamp"] = json!("2026-12-23T10:00:00Z");
+            metadata["deletionGracePeriodSeconds"] = json!(30);
         }
         serde_json::from_value(json!({"metadata": metadata})).unwrap()
     }
@@ -123,11 +127,14 @@ mod tests {
         // b should not be deleted, and c is another pod.
         let others = || vec![pod("b", false), pod("c", true)];
         assert_eq!(after(listed(others())), (true, Vec::new()));
-        let mut events = listed([vec![pod("a", true)], others()].concat());
+        let events = listed([vec![pod("a", true)], others()].concat());
         assert_eq!(after(events.clone()), (false, vec!["pod default/a".to_owned()]));
         // An incomplete list ends nothing.
         assert_eq!(after(events[..1].to_vec()), (false, Vec::new()));
-        events.push(Event::Delete(pod("a", true)));
-        assert_eq!(after(events), (true, Vec::new()));
+        let mut with_finalizer = pod("a", true);
+        with_finalizer.metadata.deletion_grace_period_seconds = Some(0);
+        for end in [Event::Delete(pod("a", true)), Event::Apply(with_finalizer)] {
+            assert_eq!(after([events.clone(), vec![end]].concat()), (true, Vec::new()));
+        }
     }
 }

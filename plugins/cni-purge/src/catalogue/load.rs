@@ -26,7 +26,7 @@ pub(super) const BUILT_IN: [(&str, &str); 11] = [
 ];
 
 /// Folders that belong to all CNIs, to Kubernetes, to container runtimes and to the system.
-const SHARED: [&str; 24] = [
+const SHARED: [&str; 28] = [
     "/etc/cni/net.d",
     "/opt/cni/bin",
     "/var/lib/cni/networks",
@@ -34,11 +34,14 @@ const SHARED: [&str; 24] = [
     "/var/lib/cni/cache",
     "/run/netns",
     "/sys/fs/bpf",
-    "/etc/kubernetes",
+    "/etc/kubernetes/manifests",
+    "/etc/kubernetes/pki",
     "/etc/rancher",
     "/etc/ssh",
     "/var/lib/etcd",
-    "/var/lib/kubelet",
+    "/var/lib/kubelet/pki",
+    "/var/lib/kubelet/plugins",
+    "/var/lib/kubelet/pods",
     "/var/lib/rancher",
     "/var/lib/containerd",
     "/var/lib/containers",
@@ -47,7 +50,8 @@ const SHARED: [&str; 24] = [
     "/run/systemd",
     "/boot",
     "/home",
-    "/root",
+    "/root/.ssh",
+    "/var/lib/kubelet/plugins_registry",
     "/usr/local/bin",
     "/usr/lib",
     "/var/log/pods",
@@ -293,6 +297,8 @@ mod tests {
             "/etc/cni/net.d/*/",
             "/var/lib/cni",
             "/var/lib/kubelet",
+            "/var/lib/kubelet/pods",
+            "/etc/kubernetes/pki",
             "/var/lib/*d",
             "/usr",
             "//etc/example",

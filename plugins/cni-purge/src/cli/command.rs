@@ -75,6 +75,7 @@ impl Cli {
         let error = Error::usage(format!("unexpected argument {second:?}"));
         match second {
             "nodes-only" | "rescue" => error.hint(format!("did you mean --{second}?")),
+            "client" | "server" => error.hint(format!("did you mean --dry-run={second}?")),
             _ if !self.nodes.is_empty() => error.hint(self.more_nodes(second)),
             _ if self.removal.mode().is_some() => Error::usage("only one CNI can be removed at a time"),
             _ => error,

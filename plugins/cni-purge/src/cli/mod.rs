@@ -40,7 +40,7 @@ Examples:
   # Use only the API server, without a connection to the nodes
   kubectl cni-purge doctor --no-ssh
 
-  # After 'kubectl delete -f calico.yaml': show exactly what would run on each node, then run it
+  # After 'kubectl delete -f calico.yaml': show what would run, then run it
   kubectl cni-purge calico --rescue --sudo --dry-run=client
   kubectl cni-purge calico --rescue --sudo
 
@@ -56,8 +56,9 @@ Examples:
   kubectl cni-purge explain
 
 Exit codes:
-  0 done; doctor: no finding of level WARN or CRIT   1 failed, or findings   2 usage
-  3 refused, nothing was changed   4 something is left or could not be read, and is listed
+  0 done; doctor: no finding of level WARN or CRIT
+  1 failed, or findings   2 usage   3 refused, nothing was changed
+  4 something is left or could not be read, and is listed
   130 interrupted   143 terminated";
 
 /// Show the CNIs of each node, and remove what a deleted CNI has left behind.

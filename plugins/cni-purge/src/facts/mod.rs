@@ -93,6 +93,8 @@ pub struct Local {
     pub config_mount: Option<String>,
     /// Where file systems are mounted. Several can be mounted at the same place.
     pub mount_points: Vec<String>,
+    /// The real paths of folders whose path in `files` contains a symbolic link, such as `current` of a snap.
+    pub real_paths: BTreeMap<String, String>,
     /// Ports on which the node receives packets or connections.
     pub listeners: Vec<Listener>,
     /// The settings of systemd-networkd: `ManageForeignRoutingPolicyRules`. Nothing if it does not run.

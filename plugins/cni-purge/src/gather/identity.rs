@@ -190,6 +190,9 @@ impl<'a> Logins<'a> {
             let resource = path.rsplit('/').next().unwrap_or_default();
             match answer(resource, found) {
                 Ok(Login::NotFound) => login = Login::NotFound,
+                // The ClusterRole allows only the API group that the installed version uses.
+                Ok(forbidden @ Login::Forbidden(_)) if login == Login::Unknown => login = forbidden,
+                Ok(Login::Forbidden(_)) => {}
                 Ok(login) => return login,
                 Err(why) => {
                     self.reader.note(resource, why);

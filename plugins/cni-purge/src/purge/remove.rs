@@ -71,13 +71,13 @@ impl Run<'_> {
 
     /// Waits until kubelets have deleted the pods that could not stop. Returns those that still exist.
     async fn hung_pods(&self, outcomes: &[Outcome], signal: &Cell<Option<Exit>>) -> Vec<ObjectLeft> {
-        let hung = self.preview.released(outcomes);
-        if hung.is_empty() || signal.get().is_some() {
+        let stopped = self.preview.stopped(outcomes);
+        if stopped.is_empty() || signal.get().is_some() {
             return Vec::new();
         }
         let pending = Pending::default();
-        let work = act::pods::deleted(&self.access.connection, &hung);
-        let work = pending.until("the pods that could not stop", work);
+        let work = act::pods::deleted(&self.access.connection, &stopped);
+        let work = pending.until("the Terminating pods", work);
         let line = |pods: &str| format!("waiting until kubelet has deleted {pods}");
         let mut signals = Signals::new();
         let found = tokio::select! {
@@ -88,7 +88,7 @@ impl Run<'_> {
             }
         };
         found.unwrap_or_else(|error| {
-            let text = "cannot check whether kubelet has deleted the pods that could not stop";
+            let text = "cannot check whether kubelet has deleted the Terminating pods";
             self.ui.warning(&format!("{text}: {}", escape(&error)));
             Vec::new()
         })

@@ -13,7 +13,7 @@ use super::{
     links,
 };
 use crate::{
-    catalogue::Entry,
+    catalogue::{Entry, Role},
     decide::Item,
     facts::{Family, PolicyRule, Route, given_ranges},
 };
@@ -27,6 +27,15 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
     let local = context.local;
     for rule in &local.policy_rules {
         let owners = rule_owners(context, rule);
+        if owners.is_empty() && rule.table != "local" {
+            for entry in context.cnis().filter(|entry| any(&entry.policy_rules, &rule.text)) {
+                let (what, why) = (
+                    format!("policy rule {}", rule.text),
+                    "its table has routes of another program",
+                );
+                finds.doubt(entry, Evidence::Common, what, why.to_owned());
+            }
+        }
         finds.add(owners, Evidence::Common, Item::PolicyRule(rule.clone()));
     }
     let tables = tables(context);
@@ -84,8 +93,24 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
 fn rule_owners<'a>(context: &Context<'a>, rule: &PolicyRule) -> Vec<&'a Entry> {
     match rule.table.as_str() {
         "local" => Vec::new(),
-        _ => context.owners(|entry| any(&entry.policy_rules, &rule.text)),
+        _ => context.owners(|entry| any(&entry.policy_rules, &rule.text) && !leads_elsewhere(context, rule, entry)),
     }
+}
+
+/// Whether the table of a rule has a route that leads neither to pods nor through a link of the entry. VPNs have the same
+/// rule as Calico with WireGuard.
+fn leads_elsewhere(context: &Context<'_>, rule: &PolicyRule, entry: &Entry) -> bool {
+    let is_own = |device: &str| {
+        let link = context.local.links.iter().find(|link| link.name == device);
+        let owners = link.map(|link| links::owners(context, link)).unwrap_or_default();
+        device == "lo" || owners.iter().any(|owner| owner.name == entry.name)
+    };
+    let mut routes = context.local.routes.iter();
+    entry.role != Role::Foreign
+        && routes.any(|route| {
+            let is_in_table = route.table == rule.table && route.is_v6 == (rule.family == Family::V6);
+            is_in_table && !route.device.as_deref().is_none_or(is_own) && !context.leads_to_pods(route)
+        })
 }
 
 /// The routing tables to which only rules of one entry lead, for IPv6 (true) and IPv4.

@@ -121,12 +121,13 @@ mod tests {
     #[test]
     fn c28_the_api_of_calico_does_not_answer() {
         let mut case = Case::of_cluster(Cluster::default());
-        let mut add = |name: &str| {
+        let add = |case: &mut Case, name: &str| {
             let why = "stale GroupVersion discovery".to_owned();
             case.cluster.unavailable.insert(name.to_owned(), why);
         };
-        add("v3.projectcalico.org");
-        add("v1beta1.metrics.k8s.io");
+        add(&mut case, "v1beta1.metrics.k8s.io");
+        assert!(case.found("C28").is_empty());
+        add(&mut case, "v3.projectcalico.org");
         let found = case.found("C28");
         assert_eq!(found.len(), 1);
         assert_eq!(

@@ -18,13 +18,15 @@ pub fn plan(context: &Context<'_>, claims: &[&Claim], plan: &mut Plan) {
         _ => None,
     });
     let claimed: Vec<&str> = claimed.collect();
+    let real_paths = &context.local.real_paths;
+    let contains = |path: &str, mount: &str| is_in(real_paths.get(path).map_or(path, String::as_str), mount);
     let mounts = context.local.mount_points.iter().map(String::as_str);
     let mut mounts: Vec<&str> = mounts
-        .filter(|mount| claimed.iter().any(|path| is_in(path, mount)))
+        .filter(|mount| claimed.iter().any(|path| contains(path, mount)))
         .collect();
     // A folder comes after what it contains.
     mounts.sort_unstable_by(|a, b| b.cmp(a));
-    let is_mounted = |path: &str| mounts.iter().any(|mount| is_in(path, mount));
+    let is_mounted = |path: &str| mounts.iter().any(|mount| contains(path, mount));
     let files = claimed.iter().copied().filter(|path| !is_mounted(path));
 
     let results = old_results(context).into_iter();

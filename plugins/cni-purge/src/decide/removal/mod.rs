@@ -11,7 +11,10 @@ use super::{
     Claim, Doubt, Item,
     claim::{Context, describe, owned},
     gates::{Refusal, refusals},
-    plan::{self, Batch, Plan, sandboxes},
+    plan::{
+        self, Batch, Plan,
+        sandboxes::{self, Attached},
+    },
     target::{Mode, Target},
 };
 use crate::{
@@ -49,6 +52,8 @@ pub struct NodePlan {
     pub files: Vec<String>,
     /// The IDs of the sandboxes that the CNI has connected.
     pub sandboxes: BTreeSet<String>,
+    /// Their pods by UID: `shop/web-0`.
+    pub pods: BTreeMap<String, String>,
     /// How many of them run.
     pub running: usize,
     /// Whether the node has no other CNI, so that no pod starts there after the removal.
@@ -98,12 +103,16 @@ impl Removal<'_> {
             Item::Config(path) | Item::File(path) => Some(path.clone()),
             _ => None,
         });
+        let pod = |Attached { sandbox, .. }: &Attached<'_>| {
+            (sandbox.uid.clone(), format!("{}/{}", sandbox.namespace, sandbox.pod))
+        };
         NodePlan {
             node: node.to_owned(),
             refusals: refusals(&context, node, target, self.mode),
             counts,
             files: files.collect(),
             sandboxes: attached.iter().map(|one| one.sandbox.id.clone()).collect(),
+            pods: attached.iter().map(pod).collect(),
             running: attached.iter().filter(|one| one.sandbox.is_ready).count(),
             is_only_cni: sandboxes::is_only_cni(local, &claims),
             first,

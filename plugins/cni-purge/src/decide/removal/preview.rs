@@ -52,10 +52,10 @@ pub struct Preview {
     pub node_objects: Vec<NodeResidue>,
     /// Nodes from which the CNI keeps pods away after the removal, because no Node object will be repaired.
     pub without_pods: Vec<String>,
+    /// Nodes that are already clean, and have no other CNI.
+    pub bare: Vec<String>,
     /// Why pods on these nodes cannot stop.
     pub findings: Vec<Finding>,
-    /// The UIDs of the pods that cannot stop, by node. Only of nodes that are clean, or will be cleaned.
-    pub stuck: BTreeMap<String, Vec<String>>,
 }
 
 impl Preview {
@@ -76,8 +76,8 @@ impl Preview {
             policies: objects.map(|objects| objects.policies.clone()).unwrap_or_default(),
             node_objects: objects.map(|objects| objects.nodes.clone()).unwrap_or_default(),
             without_pods: Vec::new(),
+            bare: Vec::new(),
             findings: Vec::new(),
-            stuck: BTreeMap::new(),
         };
         for machine in machines {
             let local = machine.local.as_ref().ok().filter(|local| local.is_root);
@@ -89,8 +89,9 @@ impl Preview {
                     let refused = Outcome::new(&plan.node, &plan.counts, plan.counts.clone(), reasons);
                     preview.refused.push(refused);
                 }
-                _ if important(slice::from_ref(machine)).is_empty() => {}
-                _ => preview.unknown.push(machine.node.clone()),
+                _ if !important(slice::from_ref(machine)).is_empty() => preview.unknown.push(machine.node.clone()),
+                Some(plan) if plan.is_only_cni => preview.bare.push(plan.node),
+                _ => {}
             }
         }
         let read: BTreeSet<&str> = machines.iter().map(|machine| machine.node.as_str()).collect();
@@ -112,32 +113,17 @@ impl Preview {
             let is_here = |node: &String| here.contains(&node.as_str());
             findings.retain(|found| STUCK.contains(&found.id) && found.nodes.iter().any(is_here));
             preview.findings = findings;
-            preview.stuck = preview.stuck_pods(machines, removal.cluster);
         }
         preview
     }
 
-    /// Also on nodes that are clean: an interrupted run can have removed their sandboxes a moment ago.
-    fn stuck_pods(&self, machines: &[Machine], cluster: &Cluster) -> BTreeMap<String, Vec<String>> {
-        let mut nodes: BTreeSet<&str> = machines.iter().map(|machine| machine.node.as_str()).collect();
-        for node in self.not_clean(&[]) {
-            nodes.remove(node);
-        }
-        let mut stuck: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for error in &cluster.pod_errors {
-            if error.is_stopping && nodes.contains(error.node.as_str()) {
-                stuck.entry(error.node.clone()).or_default().push(error.uid.clone());
-            }
-        }
-        stuck
-    }
-
-    /// The UIDs of the pods that could not stop, and that kubelet can delete after the removal.
-    pub fn released(&self, outcomes: &[Outcome]) -> BTreeSet<&str> {
-        let with_sandboxes = outcomes.iter().filter(|outcome| outcome.left.contains_key(SANDBOXES));
-        let with_sandboxes: BTreeSet<&String> = with_sandboxes.map(|outcome| &outcome.node).collect();
-        let released = self.stuck.iter().filter(|(node, _)| !with_sandboxes.contains(node));
-        released.flat_map(|(_, uids)| uids).map(String::as_str).collect()
+    /// The UIDs of the pods that the removal has stopped, so that kubelet can delete those that are Terminating. They are
+    /// from the container runtimes, because tenants can forge Events.
+    pub fn stopped(&self, outcomes: &[Outcome]) -> BTreeSet<&str> {
+        let done = outcomes.iter().filter(|outcome| !outcome.left.contains_key(SANDBOXES));
+        let done: BTreeSet<&String> = done.map(|outcome| &outcome.node).collect();
+        let plans = self.nodes.iter().filter(|plan| done.contains(&plan.node));
+        plans.flat_map(|plan| plan.pods.keys()).map(String::as_str).collect()
     }
 
     /// Why nodes refuse. Nodes with the same reason share it.

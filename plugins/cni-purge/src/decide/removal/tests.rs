@@ -6,8 +6,8 @@ use super::{outcome::Outcome, preview::Preview, *};
 use crate::{
     decide::plan::Tool,
     facts::{
-        Backend, Chain, ClusterNode, Config, Family, Link, Machine, Objects, Plugin, PodError, Process, Rule, Runtime,
-        Sandbox, Table, TableId,
+        Backend, Chain, ClusterNode, Config, Family, Link, Machine, Objects, Plugin, Process, Rule, Runtime, Sandbox,
+        Table, TableId,
     },
 };
 
@@ -262,42 +262,26 @@ fn a_node_is_clean_or_refuses_or_is_unknown() {
     );
 }
 
-/// Each node has a pod that cannot stop, whose UID is the name of the node. `d` is not read as root, and `e` not at all.
+/// Each node has a pod whose UID is the name of the node. Sandboxes stay on `c`, and only a link on `a`.
 #[test]
 fn only_pods_whose_sandboxes_are_removed_are_awaited() {
-    let error = |node: &str| PodError {
-        node: node.to_owned(),
-        uid: node.to_owned(),
-        is_stopping: true,
-        ..PodError::default()
-    };
-    let cluster = Cluster {
-        pod_errors: ["a", "b", "c", "d", "e"].map(error).to_vec(),
-        ..Cluster::default()
-    };
-    let machines = ["a", "b", "c", "d"].map(|node| Machine {
-        node: node.to_owned(),
-        address: String::new(),
-        local: Ok(Local {
-            is_root: node != "d",
-            ..Local::default()
-        }),
-    });
-    let catalogue = Catalogue::built_in().unwrap();
+    let (cluster, catalogue) = (Cluster::default(), Catalogue::built_in().unwrap());
     let target = Target::new(&catalogue, "calico").unwrap();
-    let preview = |mode| {
-        let removal = Removal {
-            catalogue: &catalogue,
-            cluster: &cluster,
-            target: &target,
-            mode,
-        };
-        Preview::new(&removal, &machines, None)
+    let removal = Removal {
+        catalogue: &catalogue,
+        cluster: &cluster,
+        target: &target,
+        mode: Mode::Rescue,
     };
-    let outcomes = [("c", SANDBOXES), ("a", "links")].map(|(node, kind)| {
-        let left = BTreeMap::from([(kind, 1)]);
-        Outcome::new(node, &left, left.clone(), Vec::new())
+    let mut preview = Preview::new(&removal, &[], None);
+    preview.nodes.extend(["a", "b", "c"].map(|node| NodePlan {
+        node: node.to_owned(),
+        pods: BTreeMap::from([(node.to_owned(), "shop/web".to_owned())]),
+        ..NodePlan::default()
+    }));
+    let outcomes = [("c", Some(SANDBOXES)), ("a", Some("links")), ("b", None)].map(|(node, kind)| {
+        let left = kind.into_iter().map(|kind| (kind, 1)).collect();
+        Outcome::new(node, &BTreeMap::new(), left, Vec::new())
     });
-    assert_eq!(preview(Mode::Rescue).released(&outcomes), BTreeSet::from(["a", "b"]));
-    assert_eq!(preview(Mode::NodesOnly).released(&outcomes), BTreeSet::new());
+    assert_eq!(preview.stopped(&outcomes), BTreeSet::from(["a", "b"]));
 }

@@ -154,9 +154,20 @@ list() {
 	done | xargs -0 -r stat $2 -c '%f %s %Y %n'
 }
 
+# The real paths of the folders that match $patterns, if a symbolic link leads to them. Mount points have only real paths.
+resolve() {
+	printf '%s\n' "$patterns" | while IFS= read -r pattern; do
+		IFS=''
+		for path in $pattern; do
+			if [ -d "$path" ] && [ ! -L "$path" ] && cd -P "$path" && [ "$PWD" != "$path" ]; then section real "$path" "$PWD"; fi
+		done
+	done
+}
+
 files() {
 	patterns=$(printf '%s\n' "$folder" "$folder/*" '/var/lib/cni/results/*' '/var/lib/cni/cache/results/*' && cat)
 	section files stat "$(list -L; list -e -L)"
+	resolve
 	for folder in $(setting PluginDirs); do
 		patterns="$folder/*"
 		section plugins "$folder" "$(list -e -L)"

@@ -43,7 +43,7 @@ pub fn command(tool: Tool) -> &'static str {
         Tool::Unmount => "umount, with each line",
         Tool::Delete => "rm -rf --one-file-system, with each line",
         Tool::Write => "writes a file: the first line is its path",
-        Tool::Load => "waits until the container runtime has loaded the configuration in this folder",
+        Tool::Load => "waits until the container runtime has loaded a configuration: its folder, and a text in it",
         Tool::Sandboxes => "crictl stopp, crictl rmp, with each line",
     }
 }

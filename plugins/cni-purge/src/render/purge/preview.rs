@@ -1,6 +1,6 @@
 //! What a removal will do. All of it goes to stderr: the result is not there yet.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{
     output::{Format, table},
@@ -25,6 +25,10 @@ pub fn show(ui: &Ui, format: Format, preview: &Preview) {
     if !preview.nodes.is_empty() {
         ui.status(&cells(format, preview));
     }
+    let pods: BTreeSet<&String> = preview.nodes.iter().flat_map(|plan| plan.pods.values()).collect();
+    if !pods.is_empty() {
+        ui.paragraph(&format!("Pods to stop: {}", escape(&list(&pods, NAMED))));
+    }
     if preview.changes_objects() {
         objects(ui, preview);
     }
@@ -43,9 +47,13 @@ pub fn show(ui: &Ui, format: Format, preview: &Preview) {
         ui.note(&escape(&finding.evidence));
     }
     // Last, so that it is near the question.
-    let running = preview.running();
+    let (running, without_cni) = (preview.running(), preview.without_cni());
+    if !without_cni.is_empty() {
+        let names = escape(&nodes(&without_cni));
+        ui.paragraph(&format!("{names} will be NotReady until another CNI is installed"));
+    }
     if running > 0 {
-        let effect = match preview.without_cni().is_empty() {
+        let effect = match without_cni.is_empty() {
             true => "will restart",
             false => "will stop until another CNI is installed",
         };

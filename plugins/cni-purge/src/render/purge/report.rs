@@ -62,13 +62,17 @@ pub fn node(ui: &Ui, format: Format, cni: &str, flags: &[String], outcome: &Outc
 
 /// Prints what is left in the cluster, where the backup is, and what comes next.
 pub fn end(ui: &Ui, preview: &Preview, report: &Report) {
-    let mut reasons: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut reasons: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
     for object in &report.objects {
-        reasons.entry(&object.reason).or_default().push(&object.name);
+        let what = match object.name.starts_with("node/") {
+            true => "Node objects were not repaired",
+            false => "API objects were not deleted",
+        };
+        reasons.entry((what, &object.reason)).or_default().push(&object.name);
     }
-    for (reason, names) in reasons {
+    for ((what, reason), names) in reasons {
         ui.warning(&format!(
-            "API objects were not deleted or repaired, because {}: {}",
+            "{what}, because {}: {}",
             escape(reason),
             escape(&list(&names, OBJECTS))
         ));
@@ -80,7 +84,9 @@ pub fn end(ui: &Ui, preview: &Preview, report: &Report) {
     if report.exit(preview, None) != Exit::Done {
         return;
     }
-    let without_cni = preview.without_cni();
+    let mut without_cni = preview.without_cni();
+    without_cni.extend(preview.bare.iter().map(String::as_str));
+    without_cni.sort_unstable();
     if !preview.without_pods.is_empty() {
         without_pods(ui, preview);
     } else if !without_cni.is_empty() {

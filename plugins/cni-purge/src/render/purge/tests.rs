@@ -38,6 +38,7 @@ fn preview() -> Preview {
         nodes: vec![NodePlan {
             node: "cp1".to_owned(),
             counts: counts.clone(),
+            pods: BTreeMap::from([("uid".to_owned(), "shop/web".to_owned())]),
             running: 11,
             is_only_cni: true,
             doubts: vec![Doubt {
@@ -67,7 +68,7 @@ fn preview() -> Preview {
         },
         node_objects: ["cp1", "cp2"].map(residue).to_vec(),
         without_pods: Vec::new(),
-        stuck: BTreeMap::new(),
+        bare: Vec::new(),
         findings: vec![Finding::new(
             "C09",
             Level::Warn,
@@ -92,6 +93,7 @@ fn a_preview_shows_what_is_removed_and_what_stays() {
     let wanted = "\
 NODE   PODS   FILES   LINKS   RULES   ROUTES   BPF
 cp1    12     -       3       121     -        -
+Pods to stop: shop/web
 not removed: link calibre0, because it is a bridge (cp1)
 Warning: Calico stays on node cp2: the agent still runs
   hint: delete its DaemonSet
@@ -100,6 +102,7 @@ Warning: cannot connect to node cp3 by SSH
 no API object will be changed, because Calico may still be on nodes cp2, cp3
   hint: if the machine of node cp3 does not exist any more: 'kubectl delete node/cp3', then re-run
 Note: node cp1: pods cannot stop (shop/web)
+node cp1 will be NotReady until another CNI is installed
 11 running pods will stop until another CNI is installed
 ";
     assert_eq!(captured.stderr(), wanted);

@@ -1,7 +1,7 @@
 //! Removes Calico beside kube-proxy in the mode ipvs, without SSH and an API server. `make test-kernels` runs this in
 //! other kernels, because this one can lack a part of it.
 
-use std::io::{Read as _, stderr};
+use std::io::Read as _;
 
 use super::*;
 use crate::{
@@ -96,15 +96,14 @@ fn calico_with_ipip_leaves_nothing() {
     let script = "iptables-legacy-save && ipset list";
     let can_run = Command::new("unshare").args(["--net", "sh", "-c", script]).output();
     if !can_run.is_ok_and(|output| output.status.success()) {
-        // `eprintln!` prints nothing if the test succeeds.
-        writeln!(stderr(), "skipped: this test needs root, iptables and ipset").unwrap();
+        testsupport::skipped("it needs root, iptables and ipset");
         return;
     }
     let (network, twin) = (Network::new(), Network::new());
     twin.run(KUBE_PROXY);
     let missing = [network.run(KUBE_PROXY), network.run(CALICO)].concat();
     if !missing.is_empty() {
-        writeln!(stderr(), "skipped in part: this machine lacks {}", missing.join(", ")).unwrap();
+        testsupport::skipped(&format!("a part of it: this machine lacks {}", missing.join(", ")));
     }
 
     let catalogue = Catalogue::built_in().unwrap();

@@ -132,11 +132,22 @@ fn the_rule_for_local_addresses_stays() {
 fn a_shared_routing_table_stays() {
     let mut local = Local {
         policy_rules: vec![policy_rule(99, "not from all fwmark 0x100000/0x100000 lookup 7")],
-        routes: vec![route("10.9.0.0/24 dev eth0 table 7")],
+        routes: vec![route("10.9.0.0/24 dev lo table 7")],
         ..Local::default()
     };
     let cluster = cluster(&["calico-node"]);
     assert_eq!(sorted(&local, &cluster).0.len(), 2);
     local.policy_rules.push(policy_rule(200, "from 10.9.0.0/24 lookup 7"));
     assert_eq!(sorted(&local, &cluster).0.len(), 1);
+}
+
+#[test]
+fn the_rule_of_a_vpn_stays() {
+    let local = Local {
+        policy_rules: vec![policy_rule(500, "not from all fwmark 0x10000/0x10000 lookup 77")],
+        routes: vec![route("192.0.2.0/24 dev eth0 table 77")],
+        ..Local::default()
+    };
+    let (claims, doubts) = sorted(&local, &cluster(&["calico-node"]));
+    assert_eq!((claims.len(), doubts.len()), (0, 1), "{claims:?} {doubts:?}");
 }

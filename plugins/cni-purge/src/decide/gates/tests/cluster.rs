@@ -48,6 +48,19 @@ fn an_installed_cni_stays() {
     );
 }
 
+/// The operator was installed over the manifest.
+#[test]
+fn both_of_two_installations_are_named() {
+    let mut second = agent("calico-node");
+    "calico-system".clone_into(&mut second.namespace);
+    let refusals = of_cluster(&Cluster {
+        agents: vec![agent("calico-node"), second],
+        ..Cluster::default()
+    });
+    let names: Vec<&str> = refusals.iter().filter_map(|text| text.split(' ').nth(1)).collect();
+    assert_eq!(names, ["kube-system/calico-node", "calico-system/calico-node"]);
+}
+
 #[test]
 fn a_daemonset_of_another_user_is_no_cni() {
     let mut other = agent("calico-node");

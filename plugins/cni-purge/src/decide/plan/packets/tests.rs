@@ -1,6 +1,6 @@
 #![allow(clippy::unwrap_used)]
 
-use std::{fs, io::Write as _, process::Command};
+use std::{fs, process::Command};
 
 use super::*;
 use crate::{
@@ -284,8 +284,7 @@ fn iptables_reads_it() {
         let program = format!("iptables-{backend}-save");
         let can_run = Command::new("unshare").args(["--net", &program]).output();
         if !can_run.is_ok_and(|output| output.status.success()) {
-            // `eprintln!` prints nothing if the test succeeds.
-            writeln!(std::io::stderr(), "skipped: {program} needs root, and iptables").unwrap();
+            testsupport::skipped(&format!("it needs root and {program}"));
             continue;
         }
         let start = saved(backend, &[SAVED.as_bytes()]).remove(0);

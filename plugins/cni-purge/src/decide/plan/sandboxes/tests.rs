@@ -102,6 +102,18 @@ fn loopback() -> Value {
     json!({"type": "loopback", "prevResult": {"ips": "none"}})
 }
 
+/// Another CNI connects the pods, such as that of AWS.
+#[test]
+fn calico_only_for_policies_stops_no_pod() {
+    let mut local = node();
+    local.configs = vec![config("10-aws.conflist", "aws-cni", &["aws-cni", "portmap"])];
+    local.files.insert("/var/lib/calico".to_owned(), File::default());
+    add(&mut local, "a1", &[("aws-cni", &["aws-cni", "portmap"])]);
+    add(&mut local, "without-result", &[]);
+    assert_eq!(with(&local, "calico", |_, _, claims| claims.len()), 1);
+    assert_eq!(batches(&local, "calico"), []);
+}
+
 #[test]
 fn a_shim_replaces_the_plugin_of_the_cni() {
     let mut local = node();

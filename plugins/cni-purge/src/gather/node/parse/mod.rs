@@ -165,6 +165,7 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
         "mount" if !text.is_empty() => {
             local.mounts.insert(section.name.clone(), text.into_owned());
         }
+        "real" => drop(local.real_paths.insert(section.name.clone(), text.into_owned())),
         "mounts" => local.mount_points = text.lines().map(unescaped).collect(),
         "configmount" if !text.is_empty() => local.config_mount = Some(text.into_owned()),
         "process" => local.processes.push(system::process(&section.name, &text)),

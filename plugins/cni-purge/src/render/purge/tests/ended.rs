@@ -79,8 +79,8 @@ fn the_end_names_what_stays_and_the_backup() {
     let (ui, captured) = Ui::captured();
     report::end(&ui, &preview(), &report);
     let wanted = "\
-Warning: API objects were not deleted or repaired, because Calico may still be on node cp3: clusterrole/calico-node, \
-                  node/cp1
+Warning: API objects were not deleted, because Calico may still be on node cp3: clusterrole/calico-node
+Warning: Node objects were not repaired, because Calico may still be on node cp3: node/cp1
 the previous state is saved in /state/run
 ";
     assert_eq!(captured.stderr(), wanted);
@@ -105,6 +105,9 @@ fn after_a_complete_removal_the_next_cni_can_be_installed() {
     // It is already installed.
     preview.nodes[0].is_only_cni = false;
     assert_eq!(shown(&preview), "");
+    // An earlier run has cleaned this node.
+    preview.bare = vec!["cp4".to_owned()];
+    assert!(shown(&preview).ends_with("no pod starts on node cp4\n"));
 }
 
 /// With `--node` and with `--nodes-only`, Node objects stay as they are.

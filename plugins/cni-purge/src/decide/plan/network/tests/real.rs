@@ -1,6 +1,6 @@
 //! The real `ip` reads the plan, in a network of its own.
 
-use std::{io::Write as _, process::Command};
+use std::process::Command;
 
 use super::*;
 
@@ -36,8 +36,7 @@ fn script<'a>(inputs: impl IntoIterator<Item = (Tool, &'a Vec<u8>)>) -> String {
 fn ip_reads_it() {
     let can_run = Command::new("unshare").args(["--net", "ip", "link"]).output();
     if !can_run.is_ok_and(|output| output.status.success()) {
-        // `eprintln!` prints nothing if the test succeeds.
-        writeln!(std::io::stderr(), "skipped: this test needs root, and ip").unwrap();
+        testsupport::skipped("it needs root and ip");
         return;
     }
     let plan = without("cilium", &cilium());

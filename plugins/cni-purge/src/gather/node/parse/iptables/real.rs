@@ -59,8 +59,7 @@ fn random_comments_come_back() {
         let program = format!("iptables-{backend}-save");
         let can_run = Command::new("unshare").args(["--net", &program]).output();
         if !can_run.is_ok_and(|output| output.status.success()) {
-            // `eprintln!` prints nothing if the test succeeds.
-            writeln!(std::io::stderr(), "skipped: {program} needs root, and iptables").unwrap();
+            testsupport::skipped(&format!("it needs root and {program}"));
             continue;
         }
         // Each case starts programs.
