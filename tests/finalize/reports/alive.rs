@@ -214,9 +214,9 @@ fn r28_paused_objects() {
         spec.paused of cluster.cluster.x-k8s.io r28-paused/c pauses its controllers; if another management cluster has taken it over, do not resume it: its machines would be deleted
         by hand     resume the controller: kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
         by hand     check the credentials of the provider
-        strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed
+        strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the machine, network or control plane stays outside of the cluster, and is billed
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
     --- exit Some(0)
     "#);
     // The printed command works.
