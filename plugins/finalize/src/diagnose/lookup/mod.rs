@@ -21,7 +21,7 @@ use upkeep::{
 use self::rights::Rbac;
 use crate::{
     facts::{Answer, ApiFailure, Definition, Facts, Item, Key, Object, Pod, Query, Reply, Workload, is_content},
-    knowledge::Knowledge,
+    knowledge::{Entry, Knowledge},
 };
 
 /// A rule cannot decide yet: it lacks an answer of the API server. The query is noted, and the rule runs again.
@@ -75,6 +75,8 @@ pub struct Lookup<'a> {
     dependents: RefCell<BTreeMap<Option<String>, Answered<Rc<Dependents<'a>>>>>,
     rbac: RefCell<BTreeMap<Option<String>, Rc<Rbac>>>,
     candidates: RefCell<BTreeMap<CandidatesKey, Candidates<'a>>>,
+    /// By finalizer, group and plural.
+    entries: RefCell<BTreeMap<[String; 3], Option<&'a Entry>>>,
 }
 
 /// Dependents with `blockOwnerDeletion`: a foreground deletion of their owner waits for them.
@@ -99,7 +101,16 @@ impl<'a> Lookup<'a> {
             dependents: RefCell::default(),
             rbac: RefCell::default(),
             candidates: RefCell::default(),
+            entries: RefCell::default(),
         }
+    }
+
+    /// What is known about a finalizer on objects of this kind. Hundreds of objects can have the same one, and a search
+    /// compares it with hundreds of entries.
+    pub fn entry(&self, finalizer: &str, kind: &Kind) -> Option<&'a Entry> {
+        let key = [finalizer, &kind.group, &kind.plural].map(str::to_owned);
+        let search = || self.knowledge.of_kind(finalizer, kind);
+        *self.entries.borrow_mut().entry(key).or_insert_with(search)
     }
 
     /// What has to be answered before the rules can decide.

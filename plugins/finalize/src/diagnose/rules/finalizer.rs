@@ -46,7 +46,7 @@ fn by_controller(
     name: &str,
     unreadable: Option<&ApiFailure>,
 ) -> Answered<()> {
-    let entry = lookup.knowledge.of_kind(name, item.kind);
+    let entry = lookup.entry(name, item.kind);
     let removable = may_be_removed(lookup, item, name);
     // Queried together with everything else.
     let dry_run = removable.then(|| removal::dry_run(lookup, item, name)).flatten();

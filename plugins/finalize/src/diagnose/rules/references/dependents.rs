@@ -55,7 +55,7 @@ pub fn dependents<'a>(lookup: &Lookup<'a>, draft: &mut Draft, item: Item<'_>, na
     let mut cause = waits(item, name, summary);
     if behind.is_empty() {
         // Nothing holds the dependents, so the garbage collector has to delete them.
-        let entry = lookup.knowledge.of_kind(name, item.kind);
+        let entry = lookup.entry(name, item.kind);
         let owner = controller::owner(lookup, item, name, entry)?;
         if owner.actor.liveness != Liveness::Alive {
             let right = entry.map(|entry| Remedy::by_hand(Force::Repair, entry.steps().join("; ")));
