@@ -4,4 +4,6 @@ case ${1##*/} in
 finalize-* | krew-* | docs-*) export RUST_TEST_THREADS=$((RUST_TEST_THREADS * 2)) ;;
 evacuate-*) export RUST_TEST_THREADS=$((RUST_TEST_THREADS * 3 / 2)) ;;
 esac
-exec "$@"
+# A test that hangs fails, and the other programs still run. macOS has no timeout.
+command -v timeout >/dev/null || exec "$@"
+exec timeout --foreground --verbose 20m "$@"

@@ -122,7 +122,8 @@ off)
 	;;
 exec)
 	find_init
-	exec nsenter --target "$init" --mount --uts --ipc --net --pid --root --wd -- \
+	# If nsenter forks, `freeze` stops it with its child, but `thaw` does not reach it. unshare only waits.
+	exec nsenter --target "$init" --mount --uts --ipc --net --pid --root --wd --no-fork -- unshare --fork -- \
 		env -i HOME=/root TERM=dumb PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"
 	;;
 # A signal to -1 reaches all processes of the host at once, but neither its first process nor the sender.

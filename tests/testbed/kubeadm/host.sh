@@ -122,7 +122,9 @@ exec)
 	pid=$(first_process) || { echo "error: host $name is off" >&2 && exit 255; }
 	shift 2
 	enter_cgroups
-	exec nsenter --target "$pid" --mount --uts --ipc --net --pid --cgroup --root --wd -- \
+	# If nsenter forks, it stops whenever its child stops, and nothing on the host can continue it. A shutdown stops all processes
+	# for a moment, and would then wait for ever until nsenter reaps the child. unshare only waits.
+	exec nsenter --target "$pid" --mount --uts --ipc --net --pid --cgroup --root --wd --no-fork -- unshare --fork -- \
 		env -i HOME=/root TERM=dumb PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"
 	;;
 esac
