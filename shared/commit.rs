@@ -9,7 +9,8 @@ use std::{path::Path, process::Command};
 /// The files of the workspace that programs are built from.
 const SOURCES: [&str; 4] = ["Cargo.toml", "Cargo.lock", "shared", "plugins"];
 
-fn main() {
+/// Sets `UPKEEP_COMMIT` for the compiler.
+pub fn main() {
     println!("cargo::rerun-if-env-changed=UPKEEP_COMMIT");
     let given = std::env::var("UPKEEP_COMMIT").ok().filter(|commit| !commit.is_empty());
     let commit = given.or_else(from_git).unwrap_or_else(|| "unknown".to_owned());

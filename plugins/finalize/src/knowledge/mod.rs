@@ -8,35 +8,36 @@ mod read;
 #[cfg(test)]
 mod tests;
 
-use std::{collections::BTreeSet, path::Path};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use upkeep::{Result, discovery::Kind};
 
 pub use self::entry::{Basis, Checked, Entry, Field, Part, Risk, Use};
 use self::read::{BUILT_IN, RULES};
 
+/// Clones share the entries.
 #[derive(Debug, Clone, Default)]
 pub struct Knowledge {
-    entries: Vec<Entry>,
+    entries: Arc<Vec<Entry>>,
     /// From [`RULES`].
-    rules: Vec<Entry>,
+    rules: Arc<Vec<Entry>>,
 }
 
 impl Knowledge {
     pub fn built_in() -> Result<Self> {
         let mut entries = Vec::new();
-        for (name, text) in BUILT_IN {
-            entries.extend(read::list(name, text)?);
+        for file in BUILT_IN {
+            entries.extend(read::built_in(file)?);
         }
-        let rules = read::list("rules.yaml", RULES)?;
-        Ok(Self { entries, rules })
+        Ok(Self {
+            entries: Arc::new(entries),
+            rules: Arc::new(read::built_in(RULES)?),
+        })
     }
 
     /// With the entries of a file before the others.
     pub fn with_file(mut self, path: &Path) -> Result<Self> {
-        let mut entries = read::file(path)?;
-        entries.append(&mut self.entries);
-        self.entries = entries;
+        Arc::make_mut(&mut self.entries).splice(..0, read::file(path)?);
         Ok(self)
     }
 
@@ -94,6 +95,6 @@ impl Knowledge {
     #[cfg(test)]
     pub fn files() -> Result<Vec<(&'static str, Vec<Entry>)>> {
         let files = BUILT_IN.into_iter();
-        files.map(|(name, text)| Ok((name, read::list(name, text)?))).collect()
+        files.map(|file| Ok((file.0, read::built_in(file)?))).collect()
     }
 }

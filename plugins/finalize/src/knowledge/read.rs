@@ -8,22 +8,37 @@ use upkeep::{Error, Exit, Result};
 use super::Entry;
 use crate::input;
 
+/// The name of a file of `knowledge/`, and the JSON that `build.rs` made of it.
+macro_rules! converted {
+    ($name:literal) => {
+        (
+            concat!($name, ".yaml"),
+            include_str!(concat!(env!("OUT_DIR"), "/", $name, ".json")),
+        )
+    };
+}
+
 /// In the order of `docs/finalizers.md`.
 pub(super) const BUILT_IN: [(&str, &str); 10] = [
-    ("core.yaml", include_str!("../../knowledge/core.yaml")),
-    ("cloud.yaml", include_str!("../../knowledge/cloud.yaml")),
-    ("machines.yaml", include_str!("../../knowledge/machines.yaml")),
-    ("gitops.yaml", include_str!("../../knowledge/gitops.yaml")),
-    ("multicluster.yaml", include_str!("../../knowledge/multicluster.yaml")),
-    ("storage.yaml", include_str!("../../knowledge/storage.yaml")),
-    ("databases.yaml", include_str!("../../knowledge/databases.yaml")),
-    ("networking.yaml", include_str!("../../knowledge/networking.yaml")),
-    ("platforms.yaml", include_str!("../../knowledge/platforms.yaml")),
-    ("operators.yaml", include_str!("../../knowledge/operators.yaml")),
+    converted!("core"),
+    converted!("cloud"),
+    converted!("machines"),
+    converted!("gitops"),
+    converted!("multicluster"),
+    converted!("storage"),
+    converted!("databases"),
+    converted!("networking"),
+    converted!("platforms"),
+    converted!("operators"),
 ];
 
 /// Finalizers whose name is made from the names of their kind: `<plural>.<group>`.
-pub(super) const RULES: &str = include_str!("../../knowledge/rules.yaml");
+pub(super) const RULES: (&str, &str) = converted!("rules");
+
+pub(super) fn built_in((name, json): (&str, &str)) -> Result<Vec<Entry>> {
+    serde_json::from_str(json)
+        .map_err(|error| Error::failed(format!("cannot use the built-in {name}")).caused_by(error.to_string()))
+}
 
 /// The entries of a user.
 pub(super) fn file(path: &Path) -> Result<Vec<Entry>> {
@@ -52,7 +67,7 @@ fn others_may_write(_: &Path) -> bool {
 }
 
 /// A list, or what `explain -o yaml` prints.
-pub(super) fn list(name: &str, text: &str) -> Result<Vec<Entry>> {
+fn list(name: &str, text: &str) -> Result<Vec<Entry>> {
     #[derive(Deserialize)]
     struct Explanation {
         entries: Vec<Entry>,
