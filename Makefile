@@ -12,7 +12,7 @@ PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 export RUST_TEST_THREADS ?= $(shell n=$$(nproc 2>/dev/null || echo 4); [ "$$n" -gt 4 ] && echo "$$n" || echo 4)
 
 .DEFAULT_GOAL := help
-.PHONY: help demo test test-kernels unit build lint bench gate testbed install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help demo test test-kubeadm test-kernels unit build lint bench gate testbed install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -22,8 +22,12 @@ demo: testbed ## Show the plugins on a temporary control plane
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
 # Chosen tests, with arguments of cargo: make test TEST="--test finalize s01"
-test: testbed ## Run all tests, most of them against real servers
+test: testbed ## Run the tests, most of them against real servers
 	@tests/run.sh $(CARGO) test --locked --workspace --no-fail-fast --config 'target."cfg(unix)".runner = "tests/threads.sh"' $(TEST)
+
+# One at a time, because a cluster needs the whole machine.
+test-kubeadm: ## Run the three tests on clusters created by kubeadm (8 minutes, as root)
+	@$(MAKE) --no-print-directory test TEST="--test etcd-status --test bed -- --ignored --test-threads=1 $(TEST)"
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack

@@ -15,12 +15,16 @@ mod flags;
 mod hosts;
 #[path = "etcd-status/input.rs"]
 mod input;
+#[path = "etcd-status/kubeadm.rs"]
+mod kubeadm;
 #[path = "etcd-status/kubernetes.rs"]
 mod kubernetes;
 #[path = "etcd-status/links.rs"]
 mod links;
 #[path = "etcd-status/members.rs"]
 mod members;
+#[path = "etcd-status/notes.rs"]
+mod notes;
 #[path = "etcd-status/proxy.rs"]
 mod proxy;
 #[path = "etcd-status/quiet.rs"]

@@ -50,6 +50,7 @@ impl Seat<'_> {
 }
 
 #[test]
+#[ignore = "takes minutes: run make test-kubeadm"]
 fn w_kubeadm_with_nothing_but_a_kubeconfig() {
     if !Kubeadm::is_available() {
         return;

@@ -17,6 +17,7 @@ use crate::kit::{evidence_of, findings, row};
 type Case = fn(&Seat<'_>);
 
 #[test]
+#[ignore = "takes minutes: run make test-kubeadm"]
 fn n21_to_n27_failures_and_the_commands_that_help() {
     if !Kubeadm::is_available() {
         return;

@@ -93,10 +93,9 @@ fn somebody_writes_to_the_object_meanwhile() {
             while running.load(std::sync::atomic::Ordering::Relaxed) {
                 number += 1;
                 let patch = json!({"metadata": {"annotations": {"busy": number.to_string()}}});
-                if scene.cluster.get("v1/ConfigMap", "busy", "a").is_some() {
-                    let _ = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
-                        scene.cluster.patch("v1/ConfigMap", "busy", "a", patch)
-                    }));
+                let written = scene.cluster.try_patch("v1/ConfigMap", "busy", "a", patch);
+                if matches!(written, Err(kube::Error::Api(status)) if status.code == 404) {
+                    break;
                 }
             }
         });

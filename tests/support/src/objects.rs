@@ -66,9 +66,15 @@ impl Cluster {
 
     /// Patches an object with a JSON merge patch.
     pub fn patch(&self, kind: &str, namespace: &str, name: &str, patch: Value) -> Value {
+        let result = self.try_patch(kind, namespace, name, patch);
+        result.unwrap_or_else(|e| panic!("failed to patch {kind} {name}: {e}"))
+    }
+
+    /// The same for a request that can fail.
+    pub fn try_patch(&self, kind: &str, namespace: &str, name: &str, patch: Value) -> kube::Result<Value> {
         let api = self.api(kind, namespace);
         let result = self.block_on(async { api.patch(name, &PatchParams::default(), &Patch::Merge(&patch)).await });
-        to_value(result.unwrap_or_else(|e| panic!("failed to patch {kind} {name}: {e}")))
+        result.map(to_value)
     }
 
     /// Patches an object's status with a JSON merge patch.

@@ -9,6 +9,7 @@ use testsupport::{DEFAULT_TIMEOUT, Host, Kubeadm, Ran, condition, stretched, wai
 use crate::SOON;
 
 #[test]
+#[ignore = "takes minutes: run make test-kubeadm"]
 fn kubeadm_hosts_restart_and_power_off_from_inside() {
     if !Kubeadm::is_available() {
         return;
@@ -44,7 +45,10 @@ fn kubeadm_hosts_restart_and_power_off_from_inside() {
 
     let other = cluster.host(2);
     let before = other.boot_id();
+    // The end of a shutdown stops all processes for a moment. A command that runs then must not keep the host from ending.
+    let mut running = other.command(&["sleep", "600"]).spawn().expect("nsenter starts");
     other.reboot();
+    assert!(!running.wait().expect("it was started").success());
     assert!(other.is_on() && other.boot_id() != before);
 }
 
