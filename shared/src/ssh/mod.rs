@@ -111,6 +111,7 @@ impl Hosts {
             shared: Arc::clone(&self.shared),
             node: node.to_owned(),
             address: address.to_owned(),
+            once: false,
         }
     }
 }
@@ -121,9 +122,17 @@ pub struct Host {
     shared: Arc<Shared>,
     node: String,
     address: String,
+    /// See [`Host::once`].
+    once: bool,
 }
 
 impl Host {
+    /// For the only script of a node. Its connection ends with it, which saves two processes for each node.
+    #[must_use]
+    pub fn once(self) -> Self {
+        Self { once: true, ..self }
+    }
+
     /// The name of the node.
     pub fn node(&self) -> &str {
         &self.node

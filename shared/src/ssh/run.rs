@@ -48,7 +48,12 @@ impl Host {
     /// Everything except an exit code of the script. After [`HostError::Lost`], [`HostError::TimedOut`] and
     /// [`HostError::TooLarge`], a part of the script may have run.
     pub async fn run(&self, script: Script, stdin: &[u8], limit: Duration) -> Result<Output, HostError> {
-        let result = self.attempt(script, stdin, limit, Purpose::Script).await;
+        let purpose = if self.once {
+            Purpose::NewConnection
+        } else {
+            Purpose::Script
+        };
+        let result = self.attempt(script, stdin, limit, purpose).await;
         if let (Err(error), Some(asking)) = (&result, &self.shared.asking)
             && error.needs_the_user()
         {

@@ -40,7 +40,7 @@ pub async fn look(
     let name = node.name_any();
     // Without a valid address, the connection fails with the reason.
     let (address, source) = address(node, ssh_hosts).unwrap_or_default();
-    let host = hosts.host(&name, &address);
+    let host = hosts.host(&name, &address).once();
     let text = host.succeed(LOOK, tools.as_bytes(), limit).await;
     HostAnswer {
         node: name,
