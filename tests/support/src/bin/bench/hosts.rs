@@ -17,7 +17,9 @@ use super::{
 
 const HOSTS: usize = 20;
 /// The number of measurements of each tool, alternately.
-const TIMES: usize = 3;
+const TIMES: usize = 9;
+/// The same for those that take many seconds.
+const FEW_TIMES: usize = 3;
 /// The bytes per second of the first host. Host `n` has the `n`th part of it.
 const FASTEST: usize = 40_000;
 /// With a frozen host, and the time limit of its login: three times as long.
@@ -38,12 +40,12 @@ pub fn hosts(plugin: &Path, before: Option<&Path>) {
     let slowest = &all[HOSTS - 1..];
     let (mut all_alone, mut all_before, mut all_ours) = (Vec::new(), Vec::new(), Vec::new());
     let (mut all_floors, mut all_loops) = (Vec::new(), Vec::new());
-    for _ in 0..TIMES {
+    for turn in 0..TIMES {
         all_alone.push(bed.took(plugin, slowest, 1));
         all_before.extend(before.map(|before| bed.took(before, &all, HOSTS)));
         all_ours.push(bed.took(plugin, &all, HOSTS));
         all_floors.push(bed.shell_loop(FLOOR));
-        all_loops.push(bed.shell_loop(LOOP));
+        all_loops.extend((turn < FEW_TIMES).then(|| bed.shell_loop(LOOP)));
     }
     println!("| hosts | what | seconds | x slowest | peak MiB | peak MiB of all ssh |");
     println!("|---|---|---|---|---|---|");
@@ -69,7 +71,7 @@ pub fn hosts(plugin: &Path, before: Option<&Path>) {
 
     bed.hosts.host(1).freeze();
     let limited = [&all[..], &[TIMEOUT.to_owned()]].concat();
-    let beyond = (0..TIMES).map(|_| {
+    let beyond = (0..FEW_TIMES).map(|_| {
         let took = bed.took(plugin, &limited, HOSTS - 1);
         took.checked_sub(LIMIT).expect("it waits for the frozen host")
     });

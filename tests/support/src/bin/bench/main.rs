@@ -89,8 +89,8 @@ fn main() {
     }
     println!("servers: Kubernetes v1.36.3, etcd, kwok with podPlayStageParallelism {KWOK_PARALLELISM}");
     println!();
-    println!("| scenario | tool | seconds | x drain | CPU s | requests | peak MiB |");
-    println!("|---|---|---|---|---|---|---|");
+    println!("| scenario | tool | seconds | x drain | CPU s | CPU ms per pod | requests | peak MiB |");
+    println!("|---|---|---|---|---|---|---|---|");
     let asked = std::env::var("UPKEEP_TIMES").ok().filter(|times| !times.is_empty());
     let asked: Option<usize> = asked.map(|times| times.parse().expect("UPKEEP_TIMES is a number"));
     let bench = |name: &str, load: Load, tools: &[Tool]| {
@@ -131,11 +131,12 @@ fn main() {
                 format!("{:.1}", d.as_secs_f64() / result.took.as_secs_f64())
             });
             println!(
-                "| {} | {} | {:.2}{range} | {ratio} | {:.2} | {} | {:.1} |",
+                "| {} | {} | {:.2}{range} | {ratio} | {:.2} | {:.2} | {} | {:.1} |",
                 load.title,
                 tool.title(),
                 result.took.as_secs_f64(),
                 result.usage.cpu,
+                result.usage.cpu * 1_000.0 / f64::from(load.nodes * load.pods),
                 result.requests.map_or("-".into(), |n| n.to_string()),
                 result.usage.peak_mib,
             );

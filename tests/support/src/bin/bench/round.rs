@@ -103,6 +103,7 @@ impl<'a> Round<'a> {
 
     /// Runs the tool, checks that the nodes are empty, and deletes everything.
     pub fn run(self, tool: Tool<'_>) -> Taken {
+        wait_until_idle();
         let mark = self.cluster.audit().mark();
         let began = Instant::now();
         let usage = self.command(tool);
@@ -166,6 +167,26 @@ impl<'a> Round<'a> {
         for node in self.cluster.list("v1/Node", "", "") {
             self.cluster
                 .delete("v1/Node", "", node["metadata"]["name"].as_str().unwrap_or_default());
+        }
+    }
+}
+
+/// The servers still work on the new pods for a while, and would slow down the tool by chance. Gives up after half a
+/// minute: other programs may keep the machine busy.
+fn wait_until_idle() {
+    // Ticks of all cores. The fourth number is the idle time, and those after the eighth are included in the first.
+    let ticks = || {
+        let stat = std::fs::read_to_string("/proc/stat").expect("/proc can be read");
+        let numbers = stat.split_whitespace().skip(1).take(8);
+        let numbers: Vec<u64> = numbers.map(|number| number.parse().expect("a number")).collect();
+        (numbers[3], numbers.iter().sum::<u64>())
+    };
+    for _ in 0..60 {
+        let (idle, all) = ticks();
+        std::thread::sleep(Duration::from_millis(500));
+        let (idle_now, all_now) = ticks();
+        if (idle_now - idle) * 4 >= (all_now - all) * 3 {
+            return;
         }
     }
 }
