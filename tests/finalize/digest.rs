@@ -17,16 +17,8 @@ const NAMESPACED: [&str; 9] = [
     "apps/v1/ReplicaSet",
     "networking.k8s.io/v1/Ingress",
 ];
-const CLUSTER_WIDE: [&str; 8] = [
-    "v1/Namespace",
-    "v1/PersistentVolume",
-    "v1/Node",
-    "storage.k8s.io/v1/StorageClass",
-    "apiextensions.k8s.io/v1/CustomResourceDefinition",
-    "apiregistration.k8s.io/v1/APIService",
-    "admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration",
-    "admissionregistration.k8s.io/v1/MutatingWebhookConfiguration",
-];
+/// Kinds with an object `bystander`. Their other objects belong to tests.
+const CLUSTER_WIDE: [&str; 3] = ["v1/Namespace", "v1/PersistentVolume", "storage.k8s.io/v1/StorageClass"];
 
 /// Other tests use their own namespaces at the same time, with up to 100 MB, so these are not read.
 const NAMESPACES: [&str; 4] = ["bystander", "default", "kube-public", "kube-system"];
@@ -55,13 +47,8 @@ pub fn of(cluster: &Cluster, except: &str) -> BTreeMap<String, String> {
                 .for_each(|object| add(kind, object));
         }
     }
-    for kind in CLUSTER_WIDE {
-        let all = cluster.list(kind, "", "");
-        let is_bystander = |object: &&Value| {
-            let name = object["metadata"]["name"].as_str();
-            name.is_some_and(|name| name.starts_with("bystander") && name != except)
-        };
-        all.iter().filter(is_bystander).for_each(|object| add(kind, object));
+    for kind in CLUSTER_WIDE.into_iter().filter(|_| except != "bystander") {
+        cluster.get(kind, "", "bystander").inspect(|object| add(kind, object));
     }
     digest
 }

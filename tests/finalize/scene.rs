@@ -49,6 +49,13 @@ fn bystanders(cluster: &Cluster) {
     namespace.delete("v1/ConfigMap", "going");
     namespace.create(json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "balanced",
         "finalizers": ["service.kubernetes.io/load-balancer-cleanup"]}, "spec": {"type": "LoadBalancer", "ports": [{"port": 80}]}}));
+    let meta = json!({"name": "bystander", "finalizers": ["example.com/cleanup", "kubernetes.io/pv-protection"]});
+    cluster.create(json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": meta, "spec": {
+        "storageClassName": "bystander", "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/none"}}}));
+    cluster.create(
+        json!({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "example.com/none",
+        "metadata": {"name": "bystander", "finalizers": ["example.com/cleanup"]}}),
+    );
 }
 
 /// Waits for the objects that controllers create in each namespace, because a diagnosis counts them.
