@@ -12,6 +12,8 @@ mod scene;
 #[path = "evacuate/place.rs"]
 mod place;
 
+#[path = "evacuate/announcements.rs"]
+mod announcements;
 #[path = "evacuate/bad_input.rs"]
 mod bad_input;
 #[path = "evacuate/better.rs"]
@@ -46,8 +48,6 @@ mod rights;
 mod saved;
 #[path = "evacuate/surge.rs"]
 mod surge;
-#[path = "evacuate/told.rs"]
-mod told;
 #[path = "evacuate/volumes.rs"]
 mod volumes;
 #[path = "evacuate/witness.rs"]

@@ -85,14 +85,18 @@ fn states_of_finalize_are_explained() {
 }
 
 /// The table in docs/development.md with the files of a plugin where ids are decided: the file, its code, and the ids.
+/// Checks that the file has the functions of its row.
 fn places(plugin: &str) -> Vec<(String, String, BTreeSet<String>)> {
     let text = read("docs/development.md");
     let header = format!("| file in `plugins/{plugin}/src` |");
     let table = text.split(&header).nth(1).unwrap().split("\n\n").next().unwrap();
     let rows = table.lines().skip(2).map(|row| {
-        let (file, ids) = row.trim_start_matches("| ").split_once(" | ").unwrap();
+        let (file, rest) = row.trim_start_matches("| ").split_once(" | ").unwrap();
+        let (functions, ids) = rest.split_once(" | ").unwrap();
         let file = file.trim_matches('`');
         let code = sources(&root().join("plugins").join(plugin).join("src").join(file));
+        let (named, defined) = (found(r"`(\w+)`", functions), found(r"fn (\w+)", &code));
+        assert!(!named.is_empty() && named.is_subset(&defined), "{file}: {named:?}");
         (file.to_owned(), code, found(r"`([a-z*-]+)`", ids))
     });
     rows.collect()

@@ -184,7 +184,7 @@ fn rights_over_a_dead_node() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet rbac-dead/gone no longer exists (rbac-dead/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     rbac-dead-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: saved in SAVED: rbac-dead/stuck
+    Note: the backup in SAVED has 1 deleted object: rbac-dead/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -242,7 +242,7 @@ fn rights_to_remove_a_node() {
     Warning: the kubelet of node/rbac-delete-a is running: when it restarts, it registers the node again, without the cordon
       hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
     rbac-delete-a: drained and deleted from the cluster in TIME; 0 pods gone
-    Note: saved in SAVED: rbac-delete-a
+    Note: the backup in SAVED has 1 deleted object: rbac-delete-a
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     "#);

@@ -112,7 +112,7 @@ fn saved_pods_come_back() {
     --- stderr
     Warning: deleting Pods that declare no controller: savep/alone, savep/other
     savep-a: drained in TIME; 3 pods gone: WHERE
-    Note: saved in SAVED: savep/alone, savep/other
+    Note: the backup in SAVED has 2 deleted objects: savep/alone, savep/other
       hint: 'kubectl apply -f SAVED' restores them
     --- exit Some(0)
     ");

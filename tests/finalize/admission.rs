@@ -46,10 +46,10 @@ fn s05_a_dead_webhook_that_is_asked_about_deletions() {
     * webhook deny.example.com of validatingwebhookconfiguration/s05-guard does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds configmap s05/a, configmap s05/kube-root-ca.crt
+        blocks the deletion of configmap s05/a, configmap s05/kube-root-ca.crt
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook deny.example.com in namespace s05 until the run ends, only for you and the controllers that delete objects
-      hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
     // A person must repair the Service, and the flags allow nothing else.
@@ -58,12 +58,12 @@ fn s05_a_dead_webhook_that_is_asked_about_deletions() {
     * webhook deny.example.com of validatingwebhookconfiguration/s05-guard does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds configmap s05/a, configmap s05/kube-root-ca.crt
+        blocks the deletion of configmap s05/a, configmap s05/kube-root-ca.crt
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook deny.example.com in namespace s05 until the run ends, only for you and the controllers that delete objects
     --- stderr
     error: namespace/s05 is still held; nothing was changed
-      hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(4)
     "#);
     assert_eq!(webhooks(&scene, &name), before);
@@ -130,7 +130,7 @@ fn s40_a_dead_webhook_that_is_asked_about_everything() {
     * webhook deny.example.com of validatingwebhookconfiguration/s40-guard does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds namespace/s40
+        blocks the deletion of namespace/s40
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook deny.example.com in namespace s40 until the run ends, only for you and the controllers that delete objects
     error: the deletion of namespace/s40 was not requested; nothing was changed
@@ -183,11 +183,11 @@ fn s50_a_dead_webhook_for_some_objects_only() {
     * webhook deny.example.com of validatingwebhookconfiguration/s50-guard does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds configmap s50/b
+        blocks the deletion of configmap s50/b
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook deny.example.com in namespace s50 until the run ends, only for you and the controllers that delete objects
     the deletion of SOME objects has not started yet
-      hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
     scene.mended(&["--force-up-to=neutralise"]);
@@ -213,7 +213,7 @@ fn s51_a_policy_that_keeps_the_namespace() {
     * DELETE is denied by ValidatingAdmissionPolicy s51-keep (binding s51-binding)
         ValidatingAdmissionPolicy s51-keep (binding s51-binding): alive (it responds: the denial is intentional)
         its message: kept
-        holds namespace/s51
+        blocks the deletion of namespace/s51
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- exit Some(0)
     ");
@@ -223,7 +223,7 @@ fn s51_a_policy_that_keeps_the_namespace() {
     * DELETE is denied by ValidatingAdmissionPolicy s51-keep (binding s51-binding)
         ValidatingAdmissionPolicy s51-keep (binding s51-binding): alive (it responds: the denial is intentional)
         its message: kept
-        holds namespace/s51
+        blocks the deletion of namespace/s51
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     error: the deletion of namespace/s51 was not requested; nothing was changed
       hint: 'kubectl finalize preflight ns s51' shows the causes that would hold it

@@ -61,7 +61,7 @@ fn a_webhook_that_says_no_is_kept() {
     * DELETE is denied by webhook guard.example.com
         webhook guard.example.com: alive (it responds: the denial is intentional)
         its message: Bewahrt wird, was wir brauchen
-        holds configmap denied/kube-root-ca.crt, configmap denied/wanted
+        blocks the deletion of configmap denied/kube-root-ca.crt, configmap denied/wanted
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- stderr
     error: namespace/denied is still held; nothing was changed
@@ -99,7 +99,7 @@ fn a_webhook_that_says_no_in_the_words_of_the_server() {
     * DELETE is denied by webhook guard.example.com
         webhook guard.example.com: alive (it responds: the denial is intentional)
         its message: upstream: failed calling webhook "guard.example.com": it is down
-        holds configmap worded/kube-root-ca.crt, configmap worded/wanted
+        blocks the deletion of configmap worded/kube-root-ca.crt, configmap worded/wanted
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- stderr
     error: namespace/worded is still held; nothing was changed
@@ -147,10 +147,10 @@ fn a_conversion_webhook_that_says_no() {
     Warning: the API server refuses DELETE of bill.refused.example.com refused/b: conversion webhook for refused.example.com/v1, Kind=Kindbills failed: bill b has no price, refusing to convert
     * the conversion webhook of bills.refused.example.com returns an error
         conversion webhook for refused.example.com/v1, Kind=Kindbills failed: bill b has no price, refusing to convert
-        holds namespace/refused
+        blocks the deletion of namespace/refused
         by hand     repair the conversion webhook
         narrow      delete bill.refused.example.com b through version v1, which needs no conversion
-      hint: re-run with --force-up-to=narrow to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");
     scene.finalize(&["--force-up-to=neutralise", "--timeout=60s"]);

@@ -83,7 +83,7 @@ fn a_no_ends_the_run() {
     --- stderr
     strip: configmap asked/a: remove example.com/cleanup. Do you want to continue? (y/N): n
     error: configmap asked/a is still held: you answered no; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=asked: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=asked: this can leave objects behind
     --- exit Some(3)
     ");
     assert_eq!(finalizers(&scene), json!(["example.com/cleanup"]));
@@ -128,7 +128,7 @@ fn a_no_after_a_yes_is_incomplete() {
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     error: configmap asked-twice/a is still held
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=asked-twice: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=asked-twice: this can leave objects behind
     --- exit Some(4)
     ");
     assert_eq!(finalizers(&scene).as_array().unwrap().len(), 1);

@@ -29,11 +29,11 @@ fn three_causes_at_once() {
     assert_run!(scene.diagnosed("webhook-down"), @r#"
     --- stderr
     namespace/three has been Terminating for TIME: 3 causes hold it
-    * configmap three/held waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap three/held waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * service three/lb waits for service controller in cloud-controller-manager to remove its finalizer service.kubernetes.io/load-balancer-cleanup
         service controller in cloud-controller-manager: state unknown (Lease kube-system/cloud-controller-manager does not exist)
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
@@ -42,10 +42,10 @@ fn three_causes_at_once() {
     * webhook three.example.com of validatingwebhookconfiguration/three does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds secret three/guarded
+        blocks the deletion of secret three/guarded
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
-      hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
     // The change with less force comes first.
@@ -86,12 +86,12 @@ fn five_thousand_objects() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/many has been Terminating for TIME: 1 cause holds it
-    * 100 objects wait for an unknown owner to remove their finalizer example.com/cleanup: configmap many/o-0, configmap many/o-100, configmap many/o-1000, configmap many/o-1050, configmap many/o-1100 and 95 more
-        owner unknown
+    * 100 objects wait for an unknown controller to remove their finalizer example.com/cleanup: configmap many/o-0, configmap many/o-100, configmap many/o-1000, configmap many/o-1050, configmap many/o-1100 and 95 more
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (for each object)
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     scene.mended(&["--force-up-to=strip"]);

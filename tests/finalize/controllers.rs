@@ -77,9 +77,9 @@ fn s11_an_attachment_whose_driver_is_gone() {
         csi-attacher sidecar of the CSI driver: dead (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller)
         the finalizer ensures that the PersistentVolume exists while a VolumeAttachment needs it to detach the disk
         by hand     start the controller; if the finalizer stays: wait until no pod uses the volume, and check status.detachError of its VolumeAttachment; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves objects behind] remove this finalizer; its VolumeAttachment can stay Terminating, because the attacher cannot find the volume
+        strip       [can leave objects behind] remove this finalizer; its VolumeAttachment can stay Terminating, because the attacher cannot find the volume
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     finalize(cluster, &["pv/s11", "--force-up-to=strip"]).expect(0);
@@ -186,15 +186,15 @@ fn s35_a_dependent_outside_of_the_namespace() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/s35 has been Terminating for TIME: 1 cause holds it
-    * storageclass.storage.k8s.io/s35 waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * storageclass.storage.k8s.io/s35 waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: namespace/s35 is deleted in the foreground and waits for storageclass.storage.k8s.io/s35
     the deletion of SOME objects has not started yet
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     scene.mended(&["--force-up-to=strip"]);

@@ -47,11 +47,11 @@ fn s07_a_conversion_webhook_that_is_gone() {
     Warning: the API server refuses DELETE of gizmo.s07.example.com s07/g: conversion webhook for s07.example.com/v1, Kind=Kindgizmos failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
     * the conversion webhook of gizmos.s07.example.com does not respond
         conversion webhook for s07.example.com/v1, Kind=Kindgizmos failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds namespace/s07
+        blocks the deletion of namespace/s07
         by hand     repair the conversion webhook
         narrow      delete gizmo.s07.example.com g through version v1, which needs no conversion
         neutralise  [loses data] set the conversion strategy of gizmos.s07.example.com to None until the run ends; until then, all clients read and write its objects without conversion
-      hint: re-run with --force-up-to=narrow to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     "#);
     assert_steps!(scene.mended(&["--force-up-to=narrow"]), @"
@@ -89,10 +89,10 @@ fn s28_a_stored_version_that_is_not_there_any_more() {
     namespace/s28 has been Terminating for TIME: 1 cause holds it
     * objects of relics.s28.example.com are stored in version v1alpha1, which its definition lacks: no namespace can be deleted
         request to convert CR from an invalid group/version: s28.example.com/v1alpha1
-        holds namespace/s28
+        blocks the deletion of namespace/s28
         repair      add version v1alpha1 to relics.s28.example.com again, with storage: false
-        finalize    [leaves objects behind] remove the namespace although its relics.s28.example.com cannot be listed; any that exist stay in etcd (--leave-behind=relics.s28.example.com)
-      hint: re-run with --force-up-to=repair to take all steps up to 'repair' without questions
+        finalize    [can leave objects behind] remove the namespace although its relics.s28.example.com cannot be listed; any that exist stay in etcd (--leave-behind=relics.s28.example.com)
+      hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=repair"]), @"
@@ -130,7 +130,7 @@ fn s19_a_policy_that_somebody_has_made_is_kept() {
     * DELETE is denied by ValidatingAdmissionPolicy s19-no-delete (binding s19-binding)
         ValidatingAdmissionPolicy s19-no-delete (binding s19-binding): alive (it responds: the denial is intentional)
         its message: kept
-        holds configmap s19/a, configmap s19/kube-root-ca.crt
+        blocks the deletion of configmap s19/a, configmap s19/kube-root-ca.crt
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
@@ -171,14 +171,14 @@ fn s08_a_definition_that_waits_for_its_objects() {
     assert_run!(finalize(scene.cluster, &[&crd, "--dry-run=client"]).expect(0), @"
     --- stderr
     customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com has been Terminating for TIME: 1 cause holds it
-    * widget.s08.example.com s08/w waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * widget.s08.example.com s08/w waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com waits until its objects are deleted: widget.s08.example.com s08/w
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     finalize(scene.cluster, &[&crd]).expect(4);
@@ -213,7 +213,7 @@ fn s08c_a_definition_whose_objects_cannot_be_converted() {
         by hand     repair the conversion webhook
         narrow      delete gear.s08c.example.com g through version v1, which needs no conversion
         neutralise  [loses data] set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
-      hint: re-run with --force-up-to=narrow to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     "#);
     assert_steps!(finalize(scene.cluster, &[&crd, "--force-up-to=strip"]).expect(0), @r#"
@@ -259,12 +259,12 @@ fn s27_an_object_that_its_schema_does_not_allow() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/s27 has been Terminating for TIME: 1 cause holds it
-    * strict.s27.example.com s27/nospec waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * strict.s27.example.com s27/nospec waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     scene.mended(&["--force-up-to=strip"]);

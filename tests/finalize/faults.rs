@@ -209,12 +209,12 @@ fn names_with_control_characters() {
     assert_run!(ran.says_nothing_of("\u{1b}"), @"
     --- stderr
     role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f has been Terminating for TIME: 1 cause holds it
-    * role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=named: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=named: this can leave objects behind
     --- exit Some(0)
     ");
     let ran = finalize(scene.cluster, &["role", name, "-n", "named", "--force-up-to=strip"]).expect(0);
@@ -287,15 +287,15 @@ fn a_kind_that_is_not_served_any_more() {
         .patch(KIND, "", &name, json!({"spec": {"versions": [unserved]}}));
     assert_steps!(going.finish(), @"
     order.unserved.example.com unserved/o has been Terminating for TIME: 1 cause holds it
-    * order.unserved.example.com unserved/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * order.unserved.example.com unserved/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     Warning: the API server does not respond; retrying: the API server no longer serves orders.unserved.example.com
     error: order.unserved.example.com unserved/o still exists after TIME; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=unserved: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=unserved: this can leave objects behind
     --- exit Some(5)
     ");
     scene

@@ -17,12 +17,12 @@ fn s01_one_object_with_an_unknown_finalizer() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/s01 has been Terminating for TIME: 1 cause holds it
-    * configmap s01/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap s01/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     let ran = scene.finalize(&["--timeout=20s"]).expect(4);
@@ -57,7 +57,7 @@ fn s13_a_foreign_finalizer_on_the_namespace() {
         its status: NamespaceFinalizersRemaining is False (ContentHasNoFinalizers): All content-preserving finalizers finished
         by hand     start the controller; if the finalizer stays: check that the cluster is connected to Rancher; if the controller no longer exists: remove the finalizer
         strip       remove this finalizer; the cluster roles of its project can still name the deleted namespace
-      hint: re-run with --force-up-to=strip to take all steps up to 'strip' without questions
+      hint: the next step is 'strip': re-run with --force-up-to=strip to allow it
     --- exit Some(0)
     ");
     scene.mended(&["--force-up-to=strip"]);
@@ -76,13 +76,13 @@ fn s03_pods_go_first() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/s03 has been Terminating for TIME: 1 cause holds it
-    * pod s03/p waits for an unknown owner to remove its finalizer example.com/pod
-        owner unknown
+    * pod s03/p waits for an unknown controller to remove its finalizer example.com/pod
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     the deletion of SOME objects has not started yet
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
@@ -125,14 +125,14 @@ fn s12_the_deepest_dependent_is_the_one_that_holds() {
     assert_run!(finalize(scene.cluster, &["cm/owner", "-n", "s12", "--dry-run=client"]).expect(0), @"
     --- stderr
     configmap s12/owner has been Terminating for TIME: 1 cause holds it
-    * configmap s12/child waits for an unknown owner to remove its finalizer example.com/child
-        owner unknown
+    * configmap s12/child waits for an unknown controller to remove its finalizer example.com/child
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: configmap s12/owner is deleted in the foreground and waits for configmap s12/child
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=s12: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=s12: this can leave objects behind
     --- exit Some(0)
     ");
     finalize(scene.cluster, &["cm/owner", "-n", "s12", "--force-up-to=strip"]).expect(0);
@@ -152,8 +152,8 @@ fn s14_a_finalizer_in_the_spec_of_the_namespace() {
     --- stderr
     namespace/s14 has been Terminating for TIME: 1 cause holds it
     * spec.finalizers of the namespace contains example.com/origin, which the namespace controller does not remove
-        strip       [leaves objects behind] remove example.com/origin from spec.finalizers
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+        strip       [can leave objects behind] remove example.com/origin from spec.finalizers
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
@@ -193,7 +193,7 @@ fn s15_a_zombie_is_deleted_once_more() {
         narrow      delete configmap live, because the namespace controller does not
         narrow      delete serviceaccount default, because the namespace controller does not
     the deletion of SOME objects has not started yet
-      hint: re-run with --force-up-to=narrow to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=narrow"]), @"

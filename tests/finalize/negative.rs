@@ -82,11 +82,11 @@ fn a_claim_that_a_pod_that_has_ended_names() {
     --- stderr
     persistentvolumeclaim ended/data has been Terminating for TIME: 1 cause holds it
     * pod ended/done has finished, but still refers to persistentvolumeclaim ended/data
-        holds persistentvolumeclaim ended/data
+        blocks the deletion of persistentvolumeclaim ended/data
         has to be fixed before 1 other cause
         evict-user  evict pod ended/done
       after that: persistentvolumeclaim ended/data is in use by pod done
-      hint: re-run with --force-up-to=evict-user --namespace=ended to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=ended to allow it
     --- exit Some(0)
     ");
     finalize(scene.cluster, &["pvc/data", "-n", "ended", "--force-up-to=evict-user"]).expect(0);

@@ -60,24 +60,24 @@ fn s09_a_volume_that_a_pod_uses() {
     --- stderr
     persistentvolume/s09 has been Terminating for TIME: 1 cause holds it
     * pod s09/user uses persistentvolumeclaim s09/data
-        holds persistentvolumeclaim s09/data
+        blocks the deletion of persistentvolumeclaim s09/data
         has to be fixed before 1 other cause
         evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
       after that: persistentvolumeclaim s09/data is in use by pod user
-      hint: re-run with --force-up-to=evict-user to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user to allow it
     --- exit Some(0)
     ");
     assert_steps!(finalize(cluster, &["pvc/data", "-n", "s09"]).expect(4), @"
     persistentvolumeclaim s09/data has been Terminating for TIME: 1 cause holds it
     * pod s09/user uses persistentvolumeclaim s09/data
-        holds persistentvolumeclaim s09/data
+        blocks the deletion of persistentvolumeclaim s09/data
         has to be fixed before 1 other cause
         evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim s09/data is in use by pod user
     --- stderr
     error: persistentvolumeclaim s09/data is still held; nothing was changed
-      hint: re-run with --force-up-to=evict-user --namespace=s09 to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=s09 to allow it
     --- exit Some(4)
     ");
     assert_steps!(finalize(cluster, &["pv/s09", "--force-up-to=evict-user"]).expect(0), @"
@@ -181,11 +181,11 @@ fn s23_a_device_that_is_reserved_for_a_pod() {
     --- stderr
     resourceclaim.resource.k8s.io s23-device/device has been Terminating for TIME: 1 cause holds it
     * pod s23-device/user uses resourceclaim.resource.k8s.io s23-device/device
-        holds resourceclaim.resource.k8s.io s23-device/device
+        blocks the deletion of resourceclaim.resource.k8s.io s23-device/device
         has to be fixed before 1 other cause
         evict-user  evict pod s23-device/user; no controller re-creates it, so finalize saves it first
       after that: resourceclaim.resource.k8s.io s23-device/device is in use by pod s23-device/user
-      hint: re-run with --force-up-to=evict-user --namespace=s23-device to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=s23-device to allow it
     --- exit Some(0)
     ");
 }

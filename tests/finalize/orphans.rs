@@ -128,11 +128,11 @@ fn one_of_two_that_is_still_held() {
     let args = ["orphans", "two-held", "two-later", "--clean", "--yes"];
     assert_steps!(finalize(held.cluster, &args).expect(4), @"
     namespace/two-held has been Terminating for TIME: 1 cause holds it
-    * configmap two-held/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap two-held/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     namespace/two-later is deleted
     --- stderr
     3 objects in namespace two-held, which does not exist: configmap two-held/a, configmap two-held/kube-root-ca.crt, serviceaccount two-held/default
@@ -141,7 +141,7 @@ fn one_of_two_that_is_still_held() {
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     error: namespace/two-held is still held
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     namespace/two-later re-created; deleting it
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them

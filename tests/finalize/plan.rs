@@ -20,11 +20,11 @@ fn plan_that_is_applied_later() {
     assert_run!(written, @"
     --- stderr
     namespace/plan has been Terminating for TIME: 1 cause holds it
-    * configmap plan/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap plan/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     1 step written to TMP/plan.json; apply the plan with: kubectl finalize --apply=TMP/plan.json --force-up-to=strip
     --- exit Some(0)
     ");
@@ -33,11 +33,11 @@ fn plan_that_is_applied_later() {
     assert_run!(none.expect(0), @"
     --- stderr
     namespace/plan has been Terminating for TIME: 1 cause holds it
-    * configmap plan/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap plan/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     Warning: TMP/none.json has no steps, because none is allowed; re-run with --force-up-to to allow more
     --- exit Some(0)
     ");
@@ -52,13 +52,13 @@ fn plan_that_is_applied_later() {
     assert_run!(shown, @"
     --- stderr
     namespace/plan has been Terminating for TIME: 1 cause holds it
-    * configmap plan/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap plan/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     strip: configmap plan/a: remove example.com/cleanup (dry run)
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert!(!scene.is_gone());
@@ -97,11 +97,11 @@ fn plan_does_not_reach_further_than_it_was_made() {
     let ran = finalize(scene.cluster, &["--apply", file, "--force-up-to=finalize", "--yes"]).expect(4);
     assert_steps!(ran, @"
     namespace/plan-narrow has been Terminating for TIME: 1 cause holds it
-    * configmap plan-narrow/a waits for an unknown owner to remove its finalizer example.com/later
-        owner unknown
+    * configmap plan-narrow/a waits for an unknown controller to remove its finalizer example.com/later
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     strip: configmap plan-narrow/a: remove example.com/cleanup
     changed objects are saved in SAVED
@@ -213,11 +213,11 @@ fn tried_by_the_server() {
     assert_run!(scene.finalize(&["--dry-run=server"]).expect(0), @"
     --- stderr
     namespace/tried has been Terminating for TIME: 1 cause holds it
-    * configmap tried/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap tried/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     strip: configmap tried/a: remove example.com/cleanup (server dry run)
     --- exit Some(0)
     ");
@@ -249,11 +249,11 @@ fn tried_by_the_server() {
     assert_run!(scene.finalize(&planned).expect(0), @"
     --- stderr
     namespace/tried has been Terminating for TIME: 1 cause holds it
-    * configmap tried/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap tried/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     1 step written to TMP/plan.json; apply the plan with: kubectl finalize --apply=TMP/plan.json --force-up-to=strip
     strip: configmap tried/a: remove example.com/cleanup (server dry run)
     --- exit Some(0)
@@ -265,20 +265,20 @@ fn tried_by_the_server() {
     });
     assert_run!(ran, @"
     namespace/tried has been Terminating for TIME: 1 cause holds it
-    * configmap tried/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap tried/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     namespace/tried has been Terminating for TIME: 1 cause holds it
-    * configmap tried/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap tried/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     error: namespace/tried is still held; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(4)
     ");
     let held = scene.cluster.get("v1/ConfigMap", "tried", "a").unwrap();
@@ -301,11 +301,11 @@ fn nothing_is_stripped_at_once() {
     // Stdout has the last state, also after a timeout.
     assert_steps!(early.expect(5), @"
     configmap at-once/a has been Terminating for TIME: 1 cause holds it
-    * configmap at-once/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap at-once/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: configmap at-once/a still exists after TIME; nothing was changed
       hint: re-run with a longer --timeout

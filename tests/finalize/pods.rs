@@ -29,7 +29,7 @@ fn s04_a_pod_whose_kubelet_is_silent() {
     namespace/s04 has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/s04-node has not confirmed that its pods have stopped
         the kubelet of node/s04-node: dead (it has never reported, it has no Lease)
-        holds pod s04/stranded
+        blocks the deletion of pod s04/stranded
         by hand     repair node/s04-node, so that its kubelet reports again
         repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
     the deletion of SOME objects has not started yet
@@ -42,7 +42,7 @@ fn s04_a_pod_whose_kubelet_is_silent() {
     namespace/s04 has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/s04-node has not confirmed that its pods have stopped
         the kubelet of node/s04-node: dead (it has never reported, it has no Lease)
-        holds pod s04/stranded
+        blocks the deletion of pod s04/stranded
         by hand     repair node/s04-node, so that its kubelet reports again
         repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
     the deletion of SOME objects has not started yet
@@ -88,13 +88,13 @@ fn s45_one_hold_after_the_other() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/s45 has been Terminating for TIME: 1 cause holds it
-    * pod s45/p waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * pod s45/p waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     the deletion of SOME objects has not started yet
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
@@ -124,12 +124,12 @@ fn s53_pods_of_a_deployment_that_have_a_finalizer() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/s53 has been Terminating for TIME: 1 cause holds it
-    * 3 objects wait for an unknown owner to remove their finalizer example.com/cleanup: pod s53/web-HASH, pod s53/web-HASH, pod s53/web-HASH
-        owner unknown
+    * 3 objects wait for an unknown controller to remove their finalizer example.com/cleanup: pod s53/web-HASH, pod s53/web-HASH, pod s53/web-HASH
+        finalizer owner unknown
         hint: according to managedFields, kube-controller-manager added the finalizer TIME ago, but does not remove it
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (for each object)
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
     the deletion of SOME objects has not started yet
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     scene.mended(&["--force-up-to=strip"]);

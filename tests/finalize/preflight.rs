@@ -51,14 +51,14 @@ fn preflight_names_what_would_hold_it() {
     2 causes would hold namespace/pre-held if you deleted it now
     Warning: the backend of webhook inside.example.com of validatingwebhookconfiguration/pre-held is in this namespace: after its pods are deleted, the API server refuses every request that the webhook has to review
     Warning: the conversion webhook of customresourcedefinition/gauges.pre-held.example.com is in this namespace: after its pods are deleted, objects of this kind cannot be read, and while any exist, no namespace can be deleted
-    * configmap pre-held/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap pre-held/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * the kubelet of node/pre-held-node has not confirmed that its pods have stopped
         the kubelet of node/pre-held-node: dead (it has never reported, it has no Lease)
-        holds pod pre-held/stranded
+        blocks the deletion of pod pre-held/stranded
         by hand     repair node/pre-held-node, so that its kubelet reports again
         repair      [loses data] taint node/pre-held-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (pre-held) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=pre-held-node)
     --- stderr

@@ -254,11 +254,11 @@ fn r53_nothing_is_saved_below_a_folder_of_others() {
     command.env("XDG_STATE_HOME", &state);
     assert_steps!(run(command), @"
     configmap open-state/a has been Terminating for TIME: 1 cause holds it
-    * configmap open-state/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap open-state/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     strip: configmap open-state/a: remove example.com/cleanup
     Warning: cannot save backups in SAVED: TMP is writable by all users (mode 0777); set XDG_STATE_HOME to a folder that only you can write to

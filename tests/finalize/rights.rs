@@ -32,22 +32,22 @@ fn rights_to_look() {
     --- stderr
     namespace/rbac-look has been Terminating for TIME: 1 cause holds it
     Note: cannot check whether webhooks and policies allow the removal of finalizers: you are not allowed to patch objects
-    * configmap rbac-look/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap rbac-look/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (you are not allowed to patch configmaps in namespace rbac-look)
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
       hint: you are not allowed to patch configmaps in namespace rbac-look; ask for the ClusterRole kubectl-finalize-mend
     --- exit Some(0)
     ");
     assert_steps!(as_user(&scene, &look, &["--force-up-to=strip"]).expect(4), @"
     namespace/rbac-look has been Terminating for TIME: 1 cause holds it
     Note: cannot check whether webhooks and policies allow the removal of finalizers: you are not allowed to patch objects
-    * configmap rbac-look/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap rbac-look/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown (you are not allowed to patch configmaps in namespace rbac-look)
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
     --- stderr
     error: namespace/rbac-look is still held; nothing was changed
       hint: you are not allowed to patch configmaps in namespace rbac-look; ask for the ClusterRole kubectl-finalize-mend

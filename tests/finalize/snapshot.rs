@@ -42,7 +42,10 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
         (r"(^|[ (=])([0-9]+[ydhms])+\b", "${1}TIME"),
         (r"TIME {2,}", "TIME  "),
         // Controllers add objects such as Events at any time.
-        (r"\bdeletion of [0-9]+ objects has", "deletion of SOME objects has"),
+        (
+            r"\bdeletion of \S+ \S+ and [0-9]+ other objects? has",
+            "deletion of SOME objects has",
+        ),
         // Other tests define kinds at the same time.
         (r"\b[0-9]+ kinds\b", "MANY kinds"),
         (

@@ -65,8 +65,8 @@ fn unknown_finalizer_of_an_operator_that_is_scaled_to_0() {
         keeper: dead (its ServiceAccount can change orders/finalizers; deployment operated-operators/keeper is scaled to 0)
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
         repair      scale deployment operated-operators/keeper to 1
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: re-run with --force-up-to=repair to take all steps up to 'repair' without questions
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
     let mending = command(scene.cluster, &["ns", "operated", "--force-up-to=strip"]);
@@ -117,8 +117,8 @@ fn unknown_finalizer_with_a_group_in_its_name() {
         the finalizer is named after the API group spoken.example.com
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     let free = r#"{"metadata": {"finalizers": null}}"#;
@@ -145,9 +145,9 @@ fn unknown_finalizer_of_an_operator_that_is_not_ready() {
         keeper: dead (its ServiceAccount can change orders/finalizers; 0 of 1 pods of deployment unready-operators/keeper are Ready)
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
         by hand     find out why the pods of deployment unready-operators/keeper are not Ready
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=unready: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=unready: this can leave objects behind
     --- exit Some(0)
     ");
     finalize(
@@ -191,15 +191,15 @@ fn unknown_finalizer_of_one_who_writes_the_status() {
     assert_run!(deleted(&scene), @"
     --- stderr
     order.written.example.com written/o has been Terminating for TIME: 1 cause holds it
-    * order.written.example.com written/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown: may be alive
+    * order.written.example.com written/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown: may be alive
         hint: according to managedFields, shop-setup added the finalizer TIME ago
         hint: according to managedFields, order-robot updated the status TIME ago
         hint: no workload or Lease is named shop-setup
         hint: no workload or Lease is named order-robot
         hint: the OLM package shop installed this kind; no workload runs in written-shop
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
     ");
     let args = ["orders.written.example.com", "o", "-n", "written"];
@@ -235,13 +235,13 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
     assert_run!(deleted(&scene), @"
     --- stderr
     order.leased.example.com leased/o has been Terminating for TIME: 1 cause holds it
-    * order.leased.example.com leased/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * order.leased.example.com leased/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, order-keeper added the finalizer TIME ago
         hint: no workload or Lease is named order-keeper
         hint: the Helm release leased-shop/shop installed this kind; no workload runs in leased-shop
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
     --- exit Some(0)
     ");
     scene.create(json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "order-keeper"},
@@ -256,13 +256,13 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
     assert_run!(ran, @"
     --- stderr
     order.leased.example.com leased/o has been Terminating for TIME: 1 cause holds it
-    * order.leased.example.com leased/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * order.leased.example.com leased/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, order-keeper added the finalizer TIME ago
         hint: Lease leased/order-keeper was last renewed TIME ago
         hint: the Helm release leased-shop/shop installed this kind; 1 workload runs in leased-shop
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
     --- exit Some(0)
     ");
     let args = ["orders.leased.example.com", "o", "-n", "leased", "--force-up-to=strip"];

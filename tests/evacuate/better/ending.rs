@@ -60,9 +60,9 @@ fn b12_the_deadline_is_exact_and_one_for_all_nodes() {
     NODE   REMAINING POD   STATE   REASON
     b12-b   b12/second   Terminating   TIME of grace left
     error: --timeout expired
-    Note: saved in SAVED: b12/first
+    Note: the backup in SAVED has 1 deleted object: b12/first
       hint: 'kubectl apply -f SAVED' restores it
-    Note: saved in SAVED, and still being deleted: b12/second
+    Note: the backup in SAVED has 1 Terminating object: b12/second
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     ");
     let seconds = Duration::from_secs_f64(document["seconds"].as_f64().unwrap());

@@ -31,8 +31,8 @@ fn b11_a_server_dry_run_counts_what_the_budget_allows() {
     b11   web-0   evict   web   30s   fits on 1 node
     b11   web-1   evict later   web   30s   fits on 1 node
     b11   web-2   evict later   web   30s   fits on 1 node
-    budget/b11/web: maxUnavailable 1, allows 1 now, needs 2 healthy pods and has 3; 3 planned evictions need its permission
-    Note: budget b11/web (maxUnavailable 1) allows the eviction of these 3 pods in at least 3 rounds: 1 now, the rest later (b11/web-0, b11/web-1, b11/web-2)
+    budget/b11/web (maxUnavailable 1) needs 2 healthy pods and has 3: it allows 1 disruption now, and this run needs 3
+    Note: budget b11/web (maxUnavailable 1) allows 1 eviction now, so these 3 pods need at least 3 rounds: b11/web-0, b11/web-1, b11/web-2
     Note: the run can take longer than 30s (the longest grace period, of pod b11/web-0), because budgets allow only some evictions at a time
     Note: the API server would evict any one of these pods; their budgets allow 1 now and 2 later
     --- exit Some(0)
@@ -66,10 +66,10 @@ fn b11_a_blocked_budget_does_not_make_a_dry_run_loop() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     b11b   web-0   blocked   web   30s   fits on 1 node
     b11b   web-1   blocked   web   30s   fits on 1 node
-    budget/b11b/web: minAvailable 2, allows 0 now, needs 2 healthy pods and has 2; 2 planned evictions need its permission
-    Refused: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all of its 2 pods (b11b/web-0, b11b/web-1)
+    budget/b11b/web (minAvailable 2) needs 2 healthy pods and has 2: it allows 0 disruptions now, and this run needs 2
+    Refused: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all 2 pods that the budget selects (b11b/web-0, b11b/web-1)
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
-    Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because a blocked pod may never be allowed to leave
     error: refused to evacuate b11b-a; nothing was changed
     --- exit Some(3)
     ");
@@ -81,10 +81,10 @@ fn b11_a_blocked_budget_does_not_make_a_dry_run_loop() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     b11b   web-0   blocked   web   30s   fits on 1 node
     b11b   web-1   blocked   web   30s   fits on 1 node
-    budget/b11b/web: minAvailable 2, allows 0 now, needs 2 healthy pods and has 2; 2 planned evictions need its permission
-    Warning: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all of its 2 pods (b11b/web-0, b11b/web-1)
+    budget/b11b/web (minAvailable 2) needs 2 healthy pods and has 2: it allows 0 disruptions now, and this run needs 2
+    Warning: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all 2 pods that the budget selects (b11b/web-0, b11b/web-1)
       hint: run more replicas or change the budget; evacuate waits until then
-    Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because a blocked pod may never be allowed to leave
     Warning: the API server would refuse the eviction now: The disruption budget web needs 2 healthy pods and has 2 currently (b11b/web-0, b11b/web-1)
     Note: node/b11b-a would wait: 2 pods would stay on it until their budgets allow the eviction
     --- exit Some(0)

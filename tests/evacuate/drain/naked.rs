@@ -48,7 +48,7 @@ fn k12_naked_pod_forced() {
             --- stderr
             Warning: deleting Pods that declare no controller: k12-delete/naked
             k12-delete-a: drained in TIME; 1 pod gone: 1 without a replacement
-            Note: saved in SAVED: k12-delete/naked
+            Note: the backup in SAVED has 1 deleted object: k12-delete/naked
               hint: 'kubectl apply -f SAVED' restores it
             --- exit Some(0)
             ");

@@ -116,7 +116,7 @@ fn k05_orphaned_daemonset_pod_forced() {
             --- stderr
             Warning: deleting Pods that declare no controller: k05-evict/ds-HASH
             k05-evict-a: drained in TIME; 1 pod gone: 1 without a replacement
-            Note: saved in SAVED: k05-evict/ds-HASH
+            Note: the backup in SAVED has 1 deleted object: k05-evict/ds-HASH
               hint: 'kubectl apply -f SAVED' restores it
             --- exit Some(0)
             ");

@@ -122,7 +122,7 @@ fn b17_an_old_server_does_not_know_the_taint() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet b17old/gone no longer exists (b17old/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     b17old-a: drained in TIME; 1 pod gone (1 deleted, bypassing budgets): 1 without a replacement
-    Note: saved in SAVED: b17old/stuck
+    Note: the backup in SAVED has 1 deleted object: b17old/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -155,7 +155,7 @@ fn fence_saves_what_it_removes() {
     NODE   REMAINING POD   STATE   REASON
     fence-save-a   fence-save/alone   Terminating   TIME of grace left
     fence-save-a   fence-save/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED, and still being deleted: fence-save/stuck
+    Note: the backup in SAVED has 1 Terminating object: fence-save/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -178,7 +178,7 @@ fn fence_saves_what_it_removes() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-save/gone no longer exists (fence-save/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-save-a: drained in TIME; 2 pods gone: 1 without a replacement
-    Note: saved in SAVED: fence-save/alone, fence-save/stuck
+    Note: the backup in SAVED has 2 deleted objects: fence-save/alone, fence-save/stuck
       hint: 'kubectl apply -f SAVED' restores them
     --- exit Some(0)
     ");

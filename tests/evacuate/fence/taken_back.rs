@@ -29,7 +29,7 @@ fn fence_is_lifted_when_the_pods_are_gone() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-gone/gone no longer exists (fence-gone/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-gone-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: saved in SAVED: fence-gone/stuck
+    Note: the backup in SAVED has 1 deleted object: fence-gone/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -62,7 +62,7 @@ fn fence_is_lifted_when_the_node_comes_back() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-back-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-back-a   fence-back/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED, and still being deleted: fence-back/stuck
+    Note: the backup in SAVED has 1 Terminating object: fence-back/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -96,7 +96,7 @@ fn fence_is_lifted_when_leases_may_not_be_read_any_more() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-blind-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-blind-a   fence-blind/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED, and still being deleted: fence-blind/stuck
+    Note: the backup in SAVED has 1 Terminating object: fence-blind/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -124,7 +124,7 @@ fn fence_is_lifted_when_the_lease_is_renewed() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-lease-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-lease-a   fence-lease/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED, and still being deleted: fence-lease/stuck
+    Note: the backup in SAVED has 1 Terminating object: fence-lease/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -197,7 +197,7 @@ fn fence_of_somebody_else_stays() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-theirs/gone no longer exists (fence-theirs/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-theirs-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: saved in SAVED: fence-theirs/stuck
+    Note: the backup in SAVED has 1 deleted object: fence-theirs/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -267,7 +267,7 @@ fn fence_is_lifted_when_the_claim_is_removed() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-claim-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-claim-a   fence-claim/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED, and still being deleted: fence-claim/stuck
+    Note: the backup in SAVED has 1 Terminating object: fence-claim/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -296,7 +296,7 @@ fn fence_whose_taint_somebody_takes_off_ends() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-off-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-off-a   fence-off/stuck   Terminating   TIME of grace left
-    Note: saved in SAVED, and still being deleted: fence-off/stuck
+    Note: the backup in SAVED has 1 Terminating object: fence-off/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);

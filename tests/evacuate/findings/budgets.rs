@@ -69,16 +69,16 @@ pub fn budgets(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     Note: budget pdb/stale (minAvailable 1) has changed, and the disruption controller has not processed it yet: pdb/stale-0
     Note: the drain affects the only Ready replica of 3 workloads: pdb/failed, pdb/more, pdb/stale (pdb/failed-0, pdb/more-0, pdb/stale-0)
-    Note: the run can take longer than 30s (the longest grace period, of pod pdb/failed-0), because budgets allow only some evictions at a time and budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod pdb/failed-0), because budgets allow only some evictions at a time and a blocked pod may never be allowed to leave
     Note: this run evicts all 3 Ready replicas of pdb/part: pdb/part-0, pdb/part-1, pdb/part-2
     Refused: budget pdb/failed (minAvailable 50%) can never allow the eviction of this pod: the disruption controller cannot count its pods: it went wrong (pdb/failed-0)
-    Refused: budget pdb/more (minAvailable 5) can never allow the eviction of this pod: minAvailable 5 needs more than its 1 pods (pdb/more-0)
+    Refused: budget pdb/more (minAvailable 5) can never allow the eviction of this pod: minAvailable 5 needs more pods than the 1 that the budget selects (pdb/more-0)
     Refused: budget pdb/part (maxUnavailable 1) can never allow the eviction of this pod: maxUnavailable 1 is calculated from the 3 replicas of its controllers, but the budget selects only 1 (pdb/part-0)
     Warning: 1 pod will not be re-created: its controller ReplicaSet pdb/lost no longer exists (pdb/lost)
-    budget/pdb/failed: minAvailable 50%, allows 0 now, cannot be counted; 1 planned eviction needs its permission
-    budget/pdb/more: minAvailable 5, allows 0 now, needs 5 healthy pods and has 1; 1 planned eviction needs its permission
-    budget/pdb/part: maxUnavailable 1, allows 0 now, needs 2 healthy pods and has 1; 1 planned eviction needs its permission
-    budget/pdb/stale: minAvailable 1, allows 0 now, needs 0 healthy pods and has 0; 1 planned eviction needs its permission
+    budget/pdb/failed (minAvailable 50%) cannot be counted: it allows 0 disruptions now, and this run needs 1
+    budget/pdb/more (minAvailable 5) needs 5 healthy pods and has 1: it allows 0 disruptions now, and this run needs 1
+    budget/pdb/part (maxUnavailable 1) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 1
+    budget/pdb/stale (minAvailable 1) needs 0 healthy pods and has 0: it allows 0 disruptions now, and this run needs 1
     error: refused to evacuate pdb-a; nothing was changed
     node/pdb-a: 7 pods leave (3 cannot leave now)
     pdb   failed-0   blocked   failed   30s   fits on 1 node
@@ -114,12 +114,12 @@ pub fn budgets(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     pdb-short   short-0   blocked   short   30s   fits on 1 node
     pdb-short   short-1   blocked   short   30s   fits on 1 node
-    budget/pdb-short/short: minAvailable 2, allows 0 now, needs 2 healthy pods and has 1; 2 planned evictions need its permission
+    budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Refused: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: re-run without --on-blocked=fail to wait until the budget allows it; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
     Note: the drain affects the only Ready replica of pdb-short/short: pdb-short/short-0
       hint: after the eviction, the workload is unavailable until its replacement is Ready
-    Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
     error: refused to evacuate short-a; nothing was changed
     --- exit Some(3)
     node/short-a cordoned (dry run)
@@ -128,12 +128,12 @@ pub fn budgets(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     pdb-short   short-0   blocked   short   30s   fits on 1 node
     pdb-short   short-1   blocked   short   30s   fits on 1 node
-    budget/pdb-short/short: minAvailable 2, allows 0 now, needs 2 healthy pods and has 1; 2 planned evictions need its permission
+    budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Warning: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: evacuate waits until the budget allows it; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
     Note: the drain affects the only Ready replica of pdb-short/short: pdb-short/short-0
       hint: after the eviction, the workload is unavailable until its replacement is Ready
-    Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
     Note: node/short-a would wait: 2 pods would stay on it until their budgets allow the eviction
     --- exit Some(0)
     node/short-a cordoned (dry run)
@@ -145,12 +145,12 @@ pub fn budgets(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     pdb-short   short-0   blocked   short   30s   fits on 1 node
     pdb-short   short-1   blocked   short   30s   fits on 1 node
-    budget/pdb-short/short: minAvailable 2, allows 0 now, needs 2 healthy pods and has 1; 2 planned evictions need its permission
+    budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Warning: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: evacuate deletes pods blocked for 5m (sooner if --timeout is close), bypassing the budget; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
     Note: the drain affects the only Ready replica of pdb-short/short: pdb-short/short-0
       hint: after the eviction, the workload is unavailable until its replacement is Ready
-    Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
     Note: --on-blocked=delete-after first asks for confirmation; --yes confirms
     --- exit Some(0)
     ");

@@ -73,7 +73,7 @@ fn p11_says_what_is_deleted_without_asking_a_budget() {
         ]
     );
     assert_text!(wherever(&ran).stderr, @"
-    Warning: budget p11-said/db (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs its only pod (p11-said/db-0)
+    Warning: budget p11-said/db (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (p11-said/db-0)
       hint: evacuate deletes pods blocked for 1s (sooner if --timeout is close), bypassing the budget
     p11-said-a: drained in TIME; 1 pod gone (1 deleted, bypassing budgets): WHERE
     ");
@@ -132,7 +132,7 @@ fn p17_every_warning_is_kept() {
     Warning: deleting Pods that declare no controller: p17/naked
     Warning: ignoring DaemonSet-managed Pods: p17/ds-HASH
     p17-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: saved in SAVED: p17/naked
+    Note: the backup in SAVED has 1 deleted object: p17/naked
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");

@@ -135,12 +135,12 @@ fn r05_a_policy_that_forbids_annotations_allows_the_cordon_and_the_way_back() {
     node/r05-policy-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r05-policy   web-HASH   blocked   web   30s   fits on 1 node
-    budget/r05-policy/web: minAvailable 1, allows 0 now, needs 1 healthy pod and has 1; 1 planned eviction needs its permission
-    Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs its only pod (r05-policy/web-HASH)
+    budget/r05-policy/web (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
+    Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (r05-policy/web-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
     Note: the drain affects the only Ready replica of r05-policy/web: r05-policy/web-HASH
       hint: after the eviction, the workload is unavailable until its replacement is Ready
-    Note: the run can take longer than 30s (the longest grace period, of pod r05-policy/web-HASH), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod r05-policy/web-HASH), because a blocked pod may never be allowed to leave
     Warning: evacuate can cordon node/r05-policy-a only without annotations, because the server refuses them: nodes "r05-policy-a" is forbidden: ValidatingAdmissionPolicy 'r05-frozen' with binding 'r05-frozen' denied request: r05-frozen says no. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-policy-a', then 'kubectl evacuate r05-policy-a --uncordon', which removes only the conditions
     Warning: the API server would refuse the eviction now: The disruption budget web needs 1 healthy pods and has 1 currently (r05-policy/web-HASH)
     Note: node/r05-policy-a would wait: 1 pod would stay on it until its budget allows the eviction
@@ -348,7 +348,7 @@ fn r05_a_dead_node_whose_annotations_are_at_their_limit() {
     Warning: evacuate can cordon node/r05-dead-a only without annotations, because the server refuses them: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-dead-a', then 'kubectl evacuate r05-dead-a --uncordon', which removes only the conditions
     Warning: node/r05-dead-a is tainted without an annotation, because the server refuses it: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. If this run is interrupted, the taint stays: 'kubectl taint node r05-dead-a node.kubernetes.io/out-of-service-' removes it
     r05-dead-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: saved in SAVED: r05-dead/stuck
+    Note: the backup in SAVED has 1 deleted object: r05-dead/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     "#);

@@ -71,8 +71,8 @@ fn r44_managed_fields_of_a_tenant_end_no_list() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r44-fields   web-HASH   evict   web   30s   fits on 1 node
     r44-fields   web-HASH   evict later   web   30s   fits on 1 node
-    budget/r44-fields/web: minAvailable 1, allows 1 now, needs 1 healthy pod and has 2; 2 planned evictions need its permission
-    Note: budget r44-fields/web (minAvailable 1) allows the eviction of these 2 pods in at least 2 rounds: 1 now, the rest later (r44-fields/web-HASH, r44-fields/web-HASH)
+    budget/r44-fields/web (minAvailable 1) needs 1 healthy pod and has 2: it allows 1 disruption now, and this run needs 2
+    Note: budget r44-fields/web (minAvailable 1) allows 1 eviction now, so these 2 pods need at least 2 rounds: r44-fields/web-HASH, r44-fields/web-HASH
     Note: the run can take longer than 30s (the longest grace period, of pod r44-fields/web-HASH), because budgets allow only some evictions at a time
     Note: the API server would evict any one of these pods; their budgets allow 1 now and 1 later
     --- exit Some(0)
@@ -209,7 +209,7 @@ fn r44_an_object_that_cannot_be_decoded_is_one_finding() {
     --- stderr
     error: refused to evacuate r44-deep-a; nothing was changed
       cause: --surge cannot move deployment.apps r44-deep/web: KEDA scales it and would undo the surge (r44-deep/web-HASH)
-      cause: budget r44-deep/web (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs its only pod (r44-deep/web-HASH)
+      cause: budget r44-deep/web (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (r44-deep/web-HASH)
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
     --- exit Some(3)
     ");

@@ -89,9 +89,9 @@ fn r01_an_operator_moves_its_primary_after_the_cordon() {
     pod/pg-1 evicted
     node/r01-a drained
     --- stderr
-    Warning: budget r01/pg-primary (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs its only pod; the operator of Cluster pg (r01.example.com) can change that (r01/pg-1)
+    Warning: budget r01/pg-primary (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster pg (r01.example.com) can change that (r01/pg-1)
       hint: evacuate cordons the node and waits for the operator of Cluster pg (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
-    Warning: budget r01/pg-primary blocks the eviction of r01/pg-1: it needs 1 healthy pod and has 1; minAvailable 1 needs its only pod; waiting for the operator of Cluster pg (r01.example.com)
+    Warning: budget r01/pg-primary blocks the eviction of r01/pg-1: it needs 1 healthy pod and has 1; minAvailable 1 needs the only pod that the budget selects; waiting for the operator of Cluster pg (r01.example.com)
     r01-a: drained in TIME; 1 pod gone: 1 without a replacement
     --- exit Some(0)
     ");
@@ -145,7 +145,7 @@ fn r01_an_operator_swaps_budgets_after_the_cordon() {
     r01-both   pg-1   blocked   30s   fits on 1 node
     Warning: 2 budgets match this pod (pg-all, pg-primary), which the eviction API does not support; the operator of Cluster pg (r01.example.com) can change that: r01-both/pg-1
       hint: evacuate cordons the node and waits for the operator of Cluster pg (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead; otherwise make their selectors disjoint, or delete one of them
-    Note: the run can take longer than 30s (the longest grace period, of pod r01-both/pg-1), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod r01-both/pg-1), because a blocked pod may never be allowed to leave
     Note: node/r01-both-a would wait: 1 pod would stay on it until its budget allows the eviction
     --- exit Some(0)
     ");
@@ -170,7 +170,7 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     assert_run!(refused, @"
     --- stderr
     error: refused to evacuate r01-pinned-a; nothing was changed
-      cause: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs its only pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+      cause: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: re-run without --on-blocked=fail to cordon the node and wait for the operator of Cluster rook (r01.example.com)
     --- exit Some(3)
     ");
@@ -184,14 +184,14 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     node/r01-pinned-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r01-pinned   osd-HASH   blocked   osd   30s   proven impossible: REASONS
-    budget/r01-pinned/osd: minAvailable 1, allows 0 now, needs 1 healthy pod and has 1; 1 planned eviction needs its permission
-    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs its only pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+    budget/r01-pinned/osd (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
+    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
     Warning: no other node can run the replacement of this pod: REASONS (r01-pinned/osd-HASH)
       hint: the replacement stays Pending until there is room
     Note: the drain affects the only Ready replica of r01-pinned/osd: r01-pinned/osd-HASH
       hint: after the eviction, the workload is unavailable until its replacement is Ready
-    Note: the run can take longer than 30s (the longest grace period, of pod r01-pinned/osd-HASH), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod r01-pinned/osd-HASH), because a blocked pod may never be allowed to leave
     Note: node/r01-pinned-a would wait: 1 pod would stay on it until its budget allows the eviction
     --- exit Some(0)
     ");
@@ -206,12 +206,12 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     node/r01-pinned-a cordoned
     node/r01-pinned-a drained
     --- stderr
-    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs its only pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
     Warning: no other node can run the replacement of this pod: REASONS (r01-pinned/osd-HASH)
       hint: the replacement stays Pending until there is room
-    Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; minAvailable 1 needs its only pod; waiting for the operator of Cluster rook (r01.example.com)
-    Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; minAvailable 1 needs its only pod; waiting for the operator of Cluster rook (r01.example.com)
+    Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; minAvailable 1 needs the only pod that the budget selects; waiting for the operator of Cluster rook (r01.example.com)
+    Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; minAvailable 1 needs the only pod that the budget selects; waiting for the operator of Cluster rook (r01.example.com)
     r01-pinned-a: drained in TIME; 1 pod gone
     --- exit Some(0)
     ");

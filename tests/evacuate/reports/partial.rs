@@ -227,8 +227,8 @@ fn r12_rounds_of_a_budget_take_longer() {
     r12w   web-0   evict   web   30s   fits on 1 node
     r12w   web-1   evict later   web   30s   fits on 1 node
     r12w   web-2   evict later   web   30s   fits on 1 node
-    budget/r12w/web: maxUnavailable 1, allows 1 now, needs 2 healthy pods and has 3; 3 planned evictions need its permission
-    Note: budget r12w/web (maxUnavailable 1) allows the eviction of these 3 pods in at least 3 rounds: 1 now, the rest later (r12w/web-0, r12w/web-1, r12w/web-2)
+    budget/r12w/web (maxUnavailable 1) needs 2 healthy pods and has 3: it allows 1 disruption now, and this run needs 3
+    Note: budget r12w/web (maxUnavailable 1) allows 1 eviction now, so these 3 pods need at least 3 rounds: r12w/web-0, r12w/web-1, r12w/web-2
     Note: the run can take longer than 30s (the longest grace period, of pod r12w/web-0), because budgets allow only some evictions at a time
     --- exit Some(0)
     ");

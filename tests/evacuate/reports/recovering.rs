@@ -74,7 +74,7 @@ fn r02_a_deployment_has_fewer_pods_than_it_wants() {
     assert_run!(refused, @"
     --- stderr
     error: refused to evacuate r02-quota-a; nothing was changed
-      cause: budget r02-quota/web (minAvailable 3) can never allow the eviction of these 3 pods: minAvailable 3 needs all of its 3 pods (r02-quota/web-HASH, r02-quota/web-HASH, r02-quota/web-HASH)
+      cause: budget r02-quota/web (minAvailable 3) can never allow the eviction of these 3 pods: minAvailable 3 needs all 3 pods that the budget selects (r02-quota/web-HASH, r02-quota/web-HASH, r02-quota/web-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; or run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
     --- exit Some(3)
     ");
@@ -101,10 +101,10 @@ fn r02_a_deployment_has_fewer_pods_than_it_wants() {
     r02-quota   web-HASH   blocked   web   30s   fits on 1 node
     r02-quota   web-HASH   blocked   web   30s   fits on 1 node
     r02-quota   web-HASH   blocked   web   30s   fits on 1 node
-    budget/r02-quota/web: minAvailable 3, allows 0 now, needs 3 healthy pods and has 3; 3 planned evictions need its permission
+    budget/r02-quota/web (minAvailable 3) needs 3 healthy pods and has 3: it allows 0 disruptions now, and this run needs 3
     Warning: budget r02-quota/web (minAvailable 3) does not allow the eviction of these 3 pods now: it needs 3 healthy pods and has 3; Deployment web has 3 of 4 pods; it cannot create more: pods "web-HASH" is forbidden: exceeded quota: few, requested: pods=1, used: pods=3, limited: pods=3 (r02-quota/web-HASH, r02-quota/web-HASH, r02-quota/web-HASH)
       hint: evacuate waits until the budget allows it
-    Note: the run can take longer than 30s (the longest grace period, of pod r02-quota/web-HASH), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod r02-quota/web-HASH), because a blocked pod may never be allowed to leave
     Note: node/r02-quota-a would wait: 3 pods would stay on it until their budgets allow the eviction
     --- exit Some(0)
     "#);
@@ -214,11 +214,11 @@ fn r03_bare_pods_that_a_budget_cannot_count() {
     r03-max   one   blocked   bare   30s   not replaced: it has no controller
     r03-max   three   blocked   bare   30s   not replaced: it has no controller
     r03-max   two   blocked   bare   30s   not replaced: it has no controller
-    budget/r03-max/bare: maxUnavailable 1, allows 0 now, expects 0 pods and has 3 healthy; 3 planned evictions need its permission
+    budget/r03-max/bare (maxUnavailable 1) expects 0 pods and has 3 healthy: it allows 0 disruptions now, and this run needs 3
     Refused: budget r03-max/bare (maxUnavailable 1) can never allow the eviction of these 3 pods: maxUnavailable 1 is calculated from the replicas of controllers, and its 3 pods have none (r03-max/one, r03-max/three, r03-max/two)
       hint: set minAvailable to a number, which needs no controllers; or re-run with --on-blocked=wait to wait until that is done
     Warning: deleting Pods that declare no controller: r03-max/one, r03-max/three, r03-max/two
-    Note: the run can take longer than 30s (the longest grace period, of pod r03-max/one), because budgets allow no eviction now and may never allow one
+    Note: the run can take longer than 30s (the longest grace period, of pod r03-max/one), because a blocked pod may never be allowed to leave
     error: refused to evacuate r03-max-a; nothing was changed
     --- exit Some(3)
     node/r03-max-a cordoned (dry run)
@@ -228,11 +228,11 @@ fn r03_bare_pods_that_a_budget_cannot_count() {
     r03-max   one   blocked   bare   30s   not replaced: it has no controller
     r03-max   three   blocked   bare   30s   not replaced: it has no controller
     r03-max   two   blocked   bare   30s   not replaced: it has no controller
-    budget/r03-max/bare: maxUnavailable 1, allows 0 now, expects 0 pods and has 3 healthy; 3 planned evictions need its permission
+    budget/r03-max/bare (maxUnavailable 1) expects 0 pods and has 3 healthy: it allows 0 disruptions now, and this run needs 3
     Warning: deleting Pods that declare no controller: r03-max/one, r03-max/three, r03-max/two
     Warning: budget r03-max/bare (maxUnavailable 1) can never allow the eviction of these 3 pods: maxUnavailable 1 is calculated from the replicas of controllers, and its 3 pods have none (r03-max/one, r03-max/three, r03-max/two)
       hint: set minAvailable to a number, which needs no controllers; evacuate waits until then
-    Note: the run can take longer than 30s (the longest grace period, of pod r03-max/one), because budgets allow no eviction now and may never allow one; --timeout ends it after TIME
+    Note: the run can take longer than 30s (the longest grace period, of pod r03-max/one), because a blocked pod may never be allowed to leave; --timeout ends it after TIME
     Note: node/r03-max-a would wait: 3 pods would stay on it until their budgets allow the eviction
     --- exit Some(5)
     node/r03-max-a cordoned
@@ -276,15 +276,15 @@ fn r03_a_number_is_counted_without_controllers() {
     pod/one evicted
     --- stderr
     Warning: deleting Pods that declare no controller: r03-number/one, r03-number/three, r03-number/two
-    error: cannot evict pod r03-number/three: budget bare can never allow its eviction: minAvailable 2 needs all of its 2 pods
-    error: cannot evict pod r03-number/two: budget bare can never allow its eviction: minAvailable 2 needs all of its 2 pods
+    error: cannot evict pod r03-number/three: budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
+    error: cannot evict pod r03-number/two: budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
     error: unable to drain node "r03-number-a": 2 pods remain on it
     r03-number-a: not drained in TIME; 1 pod gone: 1 without a replacement; 2 pods remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate r03-number-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
-    r03-number-a   r03-number/three   Failed   budget bare can never allow its eviction: minAvailable 2 needs all of its 2 pods
-    r03-number-a   r03-number/two   Failed   budget bare can never allow its eviction: minAvailable 2 needs all of its 2 pods
-    Note: saved in SAVED: r03-number/one
+    r03-number-a   r03-number/three   Failed   budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
+    r03-number-a   r03-number/two   Failed   budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
+    Note: the backup in SAVED has 1 deleted object: r03-number/one
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -311,7 +311,7 @@ fn r03_a_pod_that_is_still_terminating_is_not_called_saved() {
     NODE   REMAINING POD   STATE   REASON
     r03-slow-a   r03-slow/slow   Terminating   TIME of grace left
     error: --timeout expired
-    Note: saved in SAVED, and still being deleted: r03-slow/slow
+    Note: the backup in SAVED has 1 Terminating object: r03-slow/slow
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(5)
     ");

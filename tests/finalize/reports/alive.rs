@@ -195,9 +195,9 @@ fn r28_paused_objects() {
         hint: no workload or Lease is named testbed
         its annotation crossplane.io/paused pauses its controller
         by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com b -n r28-paused crossplane.io/paused-
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the consequences are unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
     ");
     finalize(cluster, &[&bucket[..], &["--force-up-to=finalize"]].concat()).expect(4);
@@ -236,8 +236,8 @@ fn r28_paused_objects() {
         provider: alive (its ServiceAccount can change buckets.r28.upbound.example.com; 1 of 1 pods of deployment r28-paused-ops/provider are Ready)
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
     ");
     for target in [bucket, machine] {
@@ -303,9 +303,9 @@ fn r28_in_use() {
         it is in use by gateway.gateway.networking.k8s.io r28-used/inner, gateway.gateway.networking.k8s.io r28-used/public
         by hand     start the controller; if the finalizer stays: set another GatewayClass with the same spec in the Gateways that you need, and delete the others; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
         by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io inner -n r28-used'
-        strip       [leaves objects behind] remove this finalizer; the Gateways that still use it can stop working
+        strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     scene.create(

@@ -54,10 +54,10 @@ fn r45_a_webhook_that_a_tenant_makes_time_out() {
     * webhook r45-slow.example.com of validatingwebhookconfiguration/r45-slow-webhook did not respond in time, so the API server refuses UPDATE
         https://127.0.0.1:PORT: state unknown (the API server calls it by URL)
         Post "https://127.0.0.1:PORT/?timeout=TIME": context deadline exceeded
-        holds configmap r45-slow/slow
+        blocks the deletion of configmap r45-slow/slow
         has to be fixed before 1 other cause
         by hand     find out why https://127.0.0.1:PORT does not respond to this request; it may respond to others, so finalize does not bypass it
-      after that: configmap r45-slow/slow waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: configmap r45-slow/slow waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r45-slow is still held; nothing was changed
       hint: only the steps marked 'by hand' above help

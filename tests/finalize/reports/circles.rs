@@ -60,7 +60,7 @@ fn r21_an_object_that_owns_itself() {
         has to be fixed before 1 other cause
         narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
-      hint: re-run with --force-up-to=narrow --namespace=r21 to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow --namespace=r21 to allow it
     --- exit Some(0)
     ");
     // A diagnosis of the whole namespace works too, because its pod blocks the deletion of everything else.
@@ -72,17 +72,17 @@ fn r21_an_object_that_owns_itself() {
     assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/r21 has been Terminating for TIME: 2 causes hold it
-    * pod r21/p waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * pod r21/p waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
         has to be fixed before 1 other cause
         narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
     the deletion of SOME objects has not started yet
-      hint: re-run with --force-up-to=narrow to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");
     // `repair` is not enough, but `narrow` is: the ownerReference and all finalizers stay.
@@ -95,7 +95,7 @@ fn r21_an_object_that_owns_itself() {
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
     --- stderr
     error: configmap r21/self is still held; nothing was changed
-      hint: re-run with --force-up-to=narrow --namespace=r21 to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow --namespace=r21 to allow it
     --- exit Some(4)
     ");
     let enough = finalize(cluster, &["cm/self", "-n", "r21", "--force-up-to=strip"]);
@@ -150,27 +150,27 @@ fn r21_a_circle_across_kinds() {
     --- stderr
     configmap r21-kinds/a has been Terminating for TIME: 3 causes hold it
     * 5 objects own each other in a circle, and each waits for the next to be deleted: configmap r21-kinds/a -> order.r21-kinds.example.com r21-kinds/o -> configmap r21-kinds/b -> secret r21-kinds/s -> configmap r21-kinds/c -> configmap r21-kinds/a
-        holds configmap r21-kinds/b, configmap r21-kinds/c, order.r21-kinds.example.com r21-kinds/o, secret r21-kinds/s
+        blocks the deletion of configmap r21-kinds/b, configmap r21-kinds/c, order.r21-kinds.example.com r21-kinds/o, secret r21-kinds/s
         has to be fixed before 5 other causes
         narrow      set blockOwnerDeletion to false in the ownerReference of order.r21-kinds.example.com r21-kinds/o to configmap r21-kinds/a, so that the garbage collector can continue
-    * configmap r21-kinds/leaf waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap r21-kinds/leaf waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * configmap r21-kinds/leaf waits for garbage collector in kube-controller-manager to remove its finalizer foregroundDeletion
         garbage collector in kube-controller-manager: alive (Lease kube-system/kube-controller-manager was last renewed TIME ago)
         the finalizer ensures that dependents with blockOwnerDeletion are deleted before their owner
         has to be fixed before 1 other cause
         by hand     fix what holds its dependents with blockOwnerDeletion: a finalizer, a webhook, or a lost node
-        strip       [leaves objects behind] remove this finalizer; its dependents can stay Terminating, if their controller needs the owner
+        strip       [can leave objects behind] remove this finalizer; its dependents can stay Terminating, if their controller needs the owner
       after that: configmap r21-kinds/a is deleted in the foreground and waits for configmap r21-kinds/leaf, order.r21-kinds.example.com r21-kinds/o
       after that: configmap r21-kinds/b is deleted in the foreground and waits for secret r21-kinds/s
       after that: configmap r21-kinds/c is deleted in the foreground and waits for configmap r21-kinds/a
       after that: order.r21-kinds.example.com r21-kinds/o is deleted in the foreground and waits for configmap r21-kinds/b
       after that: secret r21-kinds/s is deleted in the foreground and waits for configmap r21-kinds/c
-      hint: re-run with --force-up-to=narrow --namespace=r21-kinds to take all steps up to 'narrow' without questions
+      hint: the next step is 'narrow': re-run with --force-up-to=narrow --namespace=r21-kinds to allow it
     --- exit Some(0)
     ");
     cluster.controller_manager().cont();
@@ -223,10 +223,10 @@ fn r21_a_circle_without_a_garbage_collector() {
     configmap r21/m07 has been Terminating for TIME: 1 cause holds it
     * 40 objects own each other in a circle, and each waits for the next to be deleted: configmap r21/m07 -> configmap r21/m08 -> configmap r21/m09 -> configmap r21/m10 -> configmap r21/m11 -> 35 more -> configmap r21/m07
         garbage collector in kube-controller-manager: dead (Lease kube-system/kube-controller-manager was last renewed TIME ago)
-        holds configmap r21/m01, configmap r21/m02, configmap r21/m03, configmap r21/m04, configmap r21/m05 and 34 more
+        blocks the deletion of configmap r21/m01, configmap r21/m02, configmap r21/m03, configmap r21/m04, configmap r21/m05 and 34 more
         has to be fixed before 40 other causes
         by hand     start kube-controller-manager, whose garbage collector has to delete the objects
-        strip       [leaves objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner
+        strip       [can leave objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner
       after that: configmap r21/m00 is deleted in the foreground and waits for configmap r21/m01
       after that: configmap r21/m01 is deleted in the foreground and waits for configmap r21/m02
       after that: configmap r21/m02 is deleted in the foreground and waits for configmap r21/m03
@@ -234,7 +234,7 @@ fn r21_a_circle_without_a_garbage_collector() {
       after that: configmap r21/m04 is deleted in the foreground and waits for configmap r21/m05
       after that: 35 more
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=r21: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=r21: this can leave objects behind
     --- exit Some(0)
     ");
     finalize(&cluster, &["cm/m07", "-n", "r21", "--force-up-to=narrow"]).expect(4);

@@ -66,16 +66,16 @@ fn r26_an_object_of_another_namespace_in_a_version_that_is_gone() {
     assert_run!(scene.diagnosed("version-gone"), @"
     --- stderr
     namespace/r26 has been Terminating for TIME: 2 causes hold it
-    * configmap r26/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap r26/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * objects of relics.r26.example.com are stored in version v1alpha1, which its definition lacks: no namespace can be deleted
         request to convert CR from an invalid group/version: r26.example.com/v1alpha1
-        holds namespace/r26
+        blocks the deletion of namespace/r26
         repair      add version v1alpha1 to relics.r26.example.com again, with storage: false
-      hint: re-run with --force-up-to=repair to take all steps up to 'repair' without questions
+      hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
     let ran = finalize(cluster, &["scan", "-o", "json"]).expect(1);

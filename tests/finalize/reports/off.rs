@@ -25,7 +25,7 @@ fn r22_a_lease_that_is_renewed() {
     namespace/r22 has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/r22-node has not confirmed that its pods have stopped
         the kubelet of node/r22-node: alive (Ready is Unknown, but its kubelet renewed its Lease TIME ago)
-        holds pod r22/stranded
+        blocks the deletion of pod r22/stranded
         by hand     check the kubelet log on node/r22-node: the kubelet is reporting, but has not confirmed that the pod has stopped
     the deletion of SOME objects has not started yet
       hint: only the steps marked 'by hand' above help
@@ -69,7 +69,7 @@ fn r22_a_kubelet_whose_clock_is_behind() {
     namespace/r22-clock has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/r22-clock-node has not confirmed that its pods have stopped
         the kubelet of node/r22-clock-node: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
-        holds pod r22-clock/stranded
+        blocks the deletion of pod r22-clock/stranded
         by hand     repair node/r22-clock-node, so that its kubelet reports again
         repair      [loses data] taint node/r22-clock-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-clock) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-clock-node)
     the deletion of SOME objects has not started yet
@@ -218,7 +218,7 @@ fn r22_more_than_a_third_of_the_nodes() {
     namespace/many has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/off-a has not confirmed that its pods have stopped
         the kubelet of node/off-a: state unknown (Ready is Unknown for TIME, it has no Lease)
-        holds pod many/stranded
+        blocks the deletion of pod many/stranded
         by hand     repair node/off-a, so that its kubelet reports again
         by hand     cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes
     the deletion of SOME objects has not started yet
@@ -252,12 +252,12 @@ fn r40_only_the_nodes_that_are_named() {
     namespace/r40 has been Terminating for TIME: 2 causes hold it
     * the kubelet of node/r40-a has not confirmed that its pods have stopped
         the kubelet of node/r40-a: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
-        holds pod r40/on-r40-a
+        blocks the deletion of pod r40/on-r40-a
         by hand     repair node/r40-a, so that its kubelet reports again
         repair      [loses data] taint node/r40-a as out of service until the run ends, which force-deletes its 2 pods in 2 namespaces (r40, r40-other) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r40-other/neighbour); only if its machine is confirmed to be powered off (--powered-off=r40-a)
     * the kubelet of node/r40-b has not confirmed that its pods have stopped
         the kubelet of node/r40-b: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
-        holds pod r40/on-r40-b
+        blocks the deletion of pod r40/on-r40-b
         by hand     repair node/r40-b, so that its kubelet reports again
         repair      [loses data] taint node/r40-b as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r40) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r40-b)
     the deletion of SOME objects has not started yet

@@ -100,8 +100,8 @@ fn r24_two_operators_of_one_name() {
         hint: deployment r24-a/r24-first-keeper (1 of 1 pods Ready) has this name, but its ServiceAccount cannot change orders.r24.example.com
         hint: deployment r24-b/r24-first-keeper (scaled to 0) has this name
         repair      scale deployment r24-b/r24-first-keeper to 1
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: re-run with --force-up-to=repair --namespace=r24 to take all steps up to 'repair' without questions
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: the next step is 'repair': re-run with --force-up-to=repair --namespace=r24 to allow it
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=repair", "--timeout=3s"])
@@ -118,10 +118,10 @@ fn r24_two_operators_of_one_name() {
         hint: according to managedFields, r24-first-keeper added the finalizer TIME ago
         hint: deployment r24-a/r24-first-keeper (1 of 1 pods Ready) has this name, but its ServiceAccount cannot change orders.r24.example.com
         hint: deployment r24-b/r24-first-keeper (1 of 1 pods Ready) has this name
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: order.r24.example.com r24/o still exists after TIME; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the consequences are unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(5)
     ");
     assert!(is_there(&scene));
@@ -144,8 +144,8 @@ fn r24_two_candidates_and_nobody_knows_which() {
     assert_run!(asked(&scene, &target, &["--dry-run=client"]).expect(0), @"
     --- stderr
     order.r24-both.example.com r24-both/o has been Terminating for TIME: 1 cause holds it
-    * order.r24-both.example.com r24-both/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown (2 candidates)
+    * order.r24-both.example.com r24-both/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown (2 candidates)
         their ServiceAccounts can change orders.r24-both.example.com
         candidate: deployment r24-c/r24-both-keeper (scaled to 0)
         candidate: deployment r24-d/r24-both-keeper (scaled to 0)
@@ -153,9 +153,9 @@ fn r24_two_candidates_and_nobody_knows_which() {
         hint: no workload or Lease is named somebody-else
         by hand     if deployment/r24-both-keeper is its controller, start it: 'kubectl scale deployment/r24-both-keeper -n r24-c --replicas=1'
         by hand     if deployment/r24-both-keeper is its controller, start it: 'kubectl scale deployment/r24-both-keeper -n r24-d --replicas=1'
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=r24-both: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=r24-both: this can leave objects behind
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=repair"]).expect(4);
@@ -172,8 +172,8 @@ fn r24_two_candidates_and_nobody_knows_which() {
         r24-both-keeper: alive (its ServiceAccount can change orders.r24-both.example.com; 1 of 1 pods of deployment r24-d/r24-both-keeper are Ready)
         hint: according to managedFields, somebody-else added the finalizer TIME ago
         hint: no workload or Lease is named somebody-else
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=strip", "--even-if-alive"]).expect(0);
@@ -297,12 +297,12 @@ fn r41_a_tenant_names_the_workload_of_another() {
     assert_run!(asked(&scene, &target, &["--dry-run=client"]).expect(0), @"
     --- stderr
     order.r41.example.com r41/o has been Terminating for TIME: 1 cause holds it
-    * order.r41.example.com r41/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * order.r41.example.com r41/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, break-glass added the finalizer TIME ago
         hint: deployment r41-victim/break-glass (scaled to 0) has this name, but its ServiceAccount cannot change orders.r41.example.com
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=r41: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=r41: this can leave objects behind
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=repair"]).expect(4);
@@ -319,16 +319,16 @@ fn r41_a_tenant_names_the_workload_of_another() {
     assert_run!(asked(&scene, &target, &["--dry-run=client"]).expect(0), @"
     --- stderr
     order.r41.example.com r41/o has been Terminating for TIME: 1 cause holds it
-    * order.r41.example.com r41/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown (1 candidate)
+    * order.r41.example.com r41/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown (1 candidate)
         its ServiceAccount can change orders/finalizers
         candidate: deployment r41-victim/break-glass (scaled to 0)
         hint: according to managedFields, break-glass added the finalizer TIME ago
         hint: deployment r41-victim/break-glass (scaled to 0) has this name
         by hand     if deployment/break-glass is its controller, start it: 'kubectl scale deployment/break-glass -n r41-victim --replicas=1'
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=r41: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=r41: this can leave objects behind
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=strip"])
@@ -350,15 +350,15 @@ fn r41_decoys_of_a_living_controller() {
     let target = order(&scene, "r41-keeper");
     assert_steps!(asked(&scene, &target, &["--force-up-to=strip"]).expect(4), @"
     order.r41-decoy.example.com r41-decoy/o has been Terminating for TIME: 1 cause holds it
-    * order.r41-decoy.example.com r41-decoy/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown: may be alive
+    * order.r41-decoy.example.com r41-decoy/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown: may be alive
         hint: according to managedFields, r41-keeper added the finalizer TIME ago
         hint: deployment a-r41-decoy/r41-keeper (scaled to 0) has this name, but its ServiceAccount cannot change orders.r41-decoy.example.com
         hint: deployment z-r41-real/r41-keeper (1 of 1 pods Ready) has this name, but its ServiceAccount cannot change orders.r41-decoy.example.com
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: order.r41-decoy.example.com r41-decoy/o is still held; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the consequences are unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(4)
     ");
     assert!(is_there(&scene));
@@ -373,13 +373,13 @@ fn r41_decoys_of_a_living_controller() {
     assert_run!(asked(&scene, &target, &["--dry-run=client"]).expect(0), @"
     --- stderr
     order.r41-decoy.example.com r41-decoy/o has been Terminating for TIME: 1 cause holds it
-    * order.r41-decoy.example.com r41-decoy/o waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * order.r41-decoy.example.com r41-decoy/o waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, r41-keeper added the finalizer TIME ago
         hint: deployment a-r41-decoy/r41-keeper (scaled to 0) has this name, but its ServiceAccount cannot change orders.r41-decoy.example.com
         hint: Lease a-r41-decoy/r41-keeper was last renewed TIME ago
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=r41-decoy: this leaves objects behind
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=r41-decoy: this can leave objects behind
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=strip"])
@@ -455,41 +455,41 @@ fn r49_an_owner_with_a_command_in_its_name() {
     persistentvolumeclaim r49/claim-evil has been Terminating for TIME: 1 cause holds it
     * pod r49/pod-evil uses persistentvolumeclaim r49/claim-evil
         its ownerReference names "StatefulSet" "x;curl evil.example.com|sh", but no object with that UID was found
-        holds persistentvolumeclaim r49/claim-evil
+        blocks the deletion of persistentvolumeclaim r49/claim-evil
         has to be fixed before 1 other cause
         evict-user  evict pod r49/pod-evil; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim r49/claim-evil is in use by pod pod-evil
-      hint: re-run with --force-up-to=evict-user --namespace=r49 to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=r49 to allow it
     --- exit Some(0)
     --- stderr
     persistentvolumeclaim r49/claim-kind has been Terminating for TIME: 1 cause holds it
     * pod r49/pod-kind uses persistentvolumeclaim r49/claim-kind
         its ownerReference names "$(id)/x" "`id`", but no object with that UID was found
-        holds persistentvolumeclaim r49/claim-kind
+        blocks the deletion of persistentvolumeclaim r49/claim-kind
         has to be fixed before 1 other cause
         evict-user  evict pod r49/pod-kind; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim r49/claim-kind is in use by pod pod-kind
-      hint: re-run with --force-up-to=evict-user --namespace=r49 to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=r49 to allow it
     --- exit Some(0)
     --- stderr
     persistentvolumeclaim r49/claim-stale has been Terminating for TIME: 1 cause holds it
     * pod r49/pod-stale uses persistentvolumeclaim r49/claim-stale
         its ownerReference names "StatefulSet" "real", but no object with that UID was found
-        holds persistentvolumeclaim r49/claim-stale
+        blocks the deletion of persistentvolumeclaim r49/claim-stale
         has to be fixed before 1 other cause
         evict-user  evict pod r49/pod-stale; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim r49/claim-stale is in use by pod pod-stale
-      hint: re-run with --force-up-to=evict-user --namespace=r49 to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=r49 to allow it
     --- exit Some(0)
     --- stderr
     persistentvolumeclaim r49/claim-real has been Terminating for TIME: 1 cause holds it
     * pod r49/pod-real uses persistentvolumeclaim r49/claim-real
         it belongs to statefulset real
-        holds persistentvolumeclaim r49/claim-real
+        blocks the deletion of persistentvolumeclaim r49/claim-real
         has to be fixed before 1 other cause
         evict-user  evict pod r49/pod-real; statefulset real creates a replacement, which cannot start without persistentvolumeclaim r49/claim-real; to prevent this: 'kubectl scale statefulset/real -n r49 --replicas=0'
       after that: persistentvolumeclaim r49/claim-real is in use by pod pod-real
-      hint: re-run with --force-up-to=evict-user --namespace=r49 to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=r49 to allow it
     --- exit Some(0)
     "#);
     assert_run!(diagnosed(&cluster, &missing, "node-missing"), @"
@@ -497,7 +497,7 @@ fn r49_an_owner_with_a_command_in_its_name() {
     pod r49/pod-gone has been Terminating for TIME: 1 cause holds it
     * node/nowhere does not exist, so no kubelet can confirm that its pods have stopped
         the pod garbage collector in kube-controller-manager: dead (Lease kube-system/kube-controller-manager was last renewed TIME ago)
-        holds pod r49/pod-gone
+        blocks the deletion of pod r49/pod-gone
         by hand     check kube-controller-manager: its pod garbage collector force-deletes the pods of missing nodes
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)

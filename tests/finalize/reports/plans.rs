@@ -27,14 +27,14 @@ fn r30_yes_is_accepted() {
     held(&scene);
     assert_steps!(scene.finalize(&["--yes", "--timeout=60s"]).expect(4), @"
     namespace/r30 has been Terminating for TIME: 1 cause holds it
-    * configmap r30/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap r30/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: namespace/r30 is still held; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(4)
     ");
     assert_eq!(finalizers(&scene, "a"), json!(["example.com/cleanup"]));
@@ -77,11 +77,11 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
     assert_run!(apply(&["--force-up-to=strip", "--dry-run=client"]).expect(0), @"
     --- stderr
     namespace/r51 has been Terminating for TIME: 1 cause holds it
-    * configmap r51/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap r51/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     strip: configmap r51/a: remove example.com/cleanup (dry run)
     --- exit Some(0)
     ");
@@ -99,14 +99,14 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
     // Only the flags allow force.
     assert_steps!(apply(&["--yes"]).expect(4), @"
     namespace/r51 has been Terminating for TIME: 1 cause holds it
-    * configmap r51/a waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap r51/a waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: namespace/r51 is still held; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(4)
     ");
     apply(&["--yes", "--force-up-to=narrow"]).expect(4);

@@ -50,7 +50,7 @@ fn r29_a_mutating_webhook_that_makes_every_change_invalid() {
         webhook r29-change.example.com of mutatingwebhookconfiguration/r29-change-webhook can change the object before its validation
         has to be fixed before 1 other cause
         by hand     ask the owner of mutatingwebhookconfiguration/r29-change-webhook to correct webhook r29-change.example.com, or to exclude namespace r29-change from it
-      after that: boxe.r29-change.example.com r29-change/b waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: boxe.r29-change.example.com r29-change/b waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r29-change is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -90,7 +90,7 @@ fn r29_a_mutating_webhook_that_writes_the_finalizer_back() {
         possible source: webhook r29-back.example.com of mutatingwebhookconfiguration/r29-back-webhook
         has to be fixed before 1 other cause
         by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
-      after that: configmap r29-back/a waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: configmap r29-back/a waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: configmap r29-back/a is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -124,7 +124,7 @@ fn r29_a_rule_that_refuses_every_change() {
         the object violates the rule "!has(self.spec) || self.spec.size > 9" in the schema of customresourcedefinition/crates.r29-rule.example.com
         has to be fixed before 1 other cause
         by hand     ask the owner of customresourcedefinition/crates.r29-rule.example.com to correct or remove this rule (x-kubernetes-validations)
-      after that: crate.r29-rule.example.com r29-rule/c waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: crate.r29-rule.example.com r29-rule/c waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r29-rule is still held; nothing was changed
       hint: only the steps marked 'by hand' above help

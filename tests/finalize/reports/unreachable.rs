@@ -29,13 +29,13 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
     * webhook r23.example.com of validatingwebhookconfiguration/r23-webhook does not respond, so the API server refuses UPDATE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds configmap r23/a, order.r23.example.com r23/o
+        blocks the deletion of configmap r23/a, order.r23.example.com r23/o
         has to be fixed before 2 other causes
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
-      after that: configmap r23/a waits for an unknown owner to remove its finalizer example.com/cleanup
-      after that: order.r23.example.com r23/o waits for an unknown owner to remove its finalizer example.com/cleanup
-      hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
+      after that: configmap r23/a waits for an unknown controller to remove its finalizer example.com/cleanup
+      after that: order.r23.example.com r23/o waits for an unknown controller to remove its finalizer example.com/cleanup
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
@@ -95,12 +95,12 @@ fn r23_a_dead_webhook_before_a_living_controller() {
     * webhook r23-alive.example.com of validatingwebhookconfiguration/r23-alive-webhook does not respond, so the API server refuses UPDATE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        holds invoice.r23-alive.example.com r23-alive/i
+        blocks the deletion of invoice.r23-alive.example.com r23-alive/i
         has to be fixed before 1 other cause
         by hand     restore service default/nope and its pods
         neutralise  bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
       after that: invoice.r23-alive.example.com r23-alive/i waits for keeper to remove its finalizer example.com/cleanup
-      hint: re-run with --force-up-to=neutralise to take all steps up to 'neutralise' without questions
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
     // An operator tries again and again.

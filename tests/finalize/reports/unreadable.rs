@@ -35,15 +35,15 @@ fn r27_a_secret_that_is_damaged_in_etcd() {
         by hand     restore only this entry of etcd from a backup: /registry/configmaps/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
         by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/configmaps/damaged/NAME'
         by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [leaves objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
+        finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
     * the API server cannot read the secrets of namespace damaged from etcd
         illegal base64 data at input byte 2
         by hand     restore only this entry of etcd from a backup: /registry/secrets/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
         by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/damaged/NAME'
         by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [leaves objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
+        finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=configmaps,secrets: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=configmaps,secrets: this can leave objects behind
     --- exit Some(0)
     "#);
     let ran = finalize(&cluster, &["ns", "damaged", "--force-up-to=strip"]).expect(4);
@@ -101,9 +101,9 @@ fn r27_an_encryption_key_that_is_lost() {
         by hand     restore only this entry of etcd from a backup: /registry/secrets/keyless/s (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
         by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/keyless/s'
         by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [leaves objects behind] remove the namespace although its secrets cannot be listed; any that exist stay in etcd (--leave-behind=secrets)
+        finalize    [can leave objects behind] remove the namespace although its secrets cannot be listed; any that exist stay in etcd (--leave-behind=secrets)
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=secrets: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=secrets: this can leave objects behind
     --- exit Some(0)
     "#);
     let ran = finalize(&cluster, &["ns", "keyless", "--force-up-to=strip"]).expect(4);

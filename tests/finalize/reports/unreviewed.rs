@@ -46,10 +46,10 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
     * webhook r31-up.example.com of validatingwebhookconfiguration/r31-up-webhook returns an invalid response, so the API server refuses UPDATE
         https://127.0.0.1:PORT: state unknown (the API server calls it by URL)
         the server could not find the requested resource
-        holds configmap r31-up/a
+        blocks the deletion of configmap r31-up/a
         has to be fixed before 1 other cause
         by hand     find out why https://127.0.0.1:PORT returns this response; it is up, so finalize does not bypass it
-      after that: configmap r31-up/a waits for an unknown owner to remove its finalizer example.com/cleanup
+      after that: configmap r31-up/a waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: configmap r31-up/a is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -67,12 +67,12 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
     * webhook r31-up.example.com of validatingwebhookconfiguration/r31-up-webhook has a certificate that the API server does not trust, so the API server refuses UPDATE
         https://127.0.0.1:PORT: dead (the API server calls it by URL)
         Post "https://127.0.0.1:PORT/?timeout=TIME": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time DATE is after DATE
-        holds configmap r31-up/a
+        blocks the deletion of configmap r31-up/a
         has to be fixed before 1 other cause
         by hand     renew the certificate of https://127.0.0.1:PORT, or correct the caBundle of the webhook
         neutralise  bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
-      after that: configmap r31-up/a waits for an unknown owner to remove its finalizer example.com/cleanup
-      hint: re-run with --force-up-to=neutralise --namespace=r31-up to take all steps up to 'neutralise' without questions
+      after that: configmap r31-up/a waits for an unknown controller to remove its finalizer example.com/cleanup
+      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise --namespace=r31-up to allow it
     --- exit Some(0)
     "#);
     let ran = finalize(scene.cluster, &[&target[..], &["--force-up-to=strip"]].concat());
@@ -116,14 +116,14 @@ fn r31_no_warning_of_a_version_that_is_not_needed() {
     assert_run!(finalize(scene.cluster, &["cm/owner", "-n", "r31-kinds", "--dry-run=client"]).expect(0), @"
     --- stderr
     configmap r31-kinds/owner has been Terminating for TIME: 1 cause holds it
-    * configmap r31-kinds/owned waits for an unknown owner to remove its finalizer example.com/cleanup
-        owner unknown
+    * configmap r31-kinds/owned waits for an unknown controller to remove its finalizer example.com/cleanup
+        finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [leaves objects behind] remove this finalizer; the consequences are unknown
+        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: configmap r31-kinds/owner is deleted in the foreground and waits for configmap r31-kinds/owned
-      hint: as a last resort, re-run with --force-up-to=strip --namespace=r31-kinds: this leaves objects behind
+      hint: as a last resort, re-run with --force-up-to=strip --namespace=r31-kinds: this can leave objects behind
     --- exit Some(0)
     ");
     finalize(scene.cluster, &["cm/owner", "-n", "r31-kinds", "--force-up-to=strip"]).expect(0);
@@ -150,15 +150,15 @@ fn r31_what_stays_in_the_cluster() {
     --- stderr
     persistentvolumeclaim r31-stays/data has been Terminating for TIME: 2 causes hold it
     * pod r31-stays/reader uses persistentvolumeclaim r31-stays/data
-        holds persistentvolumeclaim r31-stays/data
+        blocks the deletion of persistentvolumeclaim r31-stays/data
         has to be fixed before 1 other cause
         evict-user  evict pod r31-stays/reader; no controller re-creates it, so finalize saves it first
     * pod r31-stays/user uses persistentvolumeclaim r31-stays/data
-        holds persistentvolumeclaim r31-stays/data
+        blocks the deletion of persistentvolumeclaim r31-stays/data
         has to be fixed before 1 other cause
         evict-user  evict pod r31-stays/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim r31-stays/data is in use by pod reader, pod user
-      hint: re-run with --force-up-to=evict-user --namespace=r31-stays to take all steps up to 'evict-user' without questions
+      hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=r31-stays to allow it
     --- exit Some(0)
     ");
 }

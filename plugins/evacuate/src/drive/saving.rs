@@ -17,7 +17,7 @@ use upkeep::{
     backup::{Backup, restorable},
     client::{Connection, Decoded},
     report::{Finding, ObjRef},
-    ui::command,
+    ui::{command, plural},
 };
 
 use super::{patch::manager, undo::undone};
@@ -178,7 +178,8 @@ impl RunBackup {
         let mut findings = Vec::new();
         if !left.is_empty() {
             let it = if left.len() == 1 { "it" } else { "them" };
-            let finding = Finding::info("saved", format!("saved in {folder}")).about(left);
+            let text = format!("the backup in {folder} has {}", plural(left.len(), "deleted object"));
+            let finding = Finding::info("saved", text).about(left);
             findings.push(finding.hint(format!("'{apply}' restores {it}")));
         }
         if !leaving.is_empty() {
@@ -186,7 +187,10 @@ impl RunBackup {
                 1 => ("it", "it is"),
                 _ => ("them", "they are"),
             };
-            let text = format!("saved in {folder}, and still being deleted");
+            let text = format!(
+                "the backup in {folder} has {}",
+                plural(leaving.len(), "Terminating object")
+            );
             let finding = Finding::info("saved-leaving", text).about(leaving);
             findings.push(finding.hint(format!("once {is} deleted, '{apply}' restores {it}")));
         }

@@ -111,6 +111,6 @@ states! {
         /// It came back to the node.
         Returned,
         /// It stays on purpose.
-        Left,
+        Skipped,
     }
 }

@@ -210,7 +210,7 @@ impl State {
             (Progress::PassedOver, _) => (PodState::NotStarted, PASSED_OVER.into()),
             (Progress::WaitingForJob, _) => (PodState::WaitingForJob, self.finish_reason(&entry.pod)),
             (Progress::Returned, _) => (PodState::Returned, CAME_BACK.into()),
-            (Progress::Left, _) => (PodState::Left, String::new()),
+            (Progress::Left, _) => (PodState::Skipped, String::new()),
         };
         let since = match entry.progress {
             Progress::Planned | Progress::Waiting { .. } => entry.blocked.as_ref().map(|b| b.since),

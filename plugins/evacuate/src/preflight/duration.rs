@@ -73,7 +73,7 @@ fn longer(pods: &[PodPlan], options: &Options, silent: bool) -> String {
         ),
         (
             any(|p| p.when == When::Blocked),
-            "budgets allow no eviction now and may never allow one",
+            "a blocked pod may never be allowed to leave",
         ),
         (any(|p| p.when == When::Surge), "replacements must be Ready first"),
         (any(|p| p.when == When::AfterJob), jobs.as_str()),

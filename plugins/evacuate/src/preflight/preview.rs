@@ -130,7 +130,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     let mut fits = capacity::place(facts, &moved, &surging);
     findings.extend(no_room(&moved, &fits));
     findings.extend(facts.claimed.iter().map(claimed));
-    findings.extend(other_managers::other_owners(facts));
+    findings.extend(other_managers::other_managers(facts));
     findings.extend(webhooks::eviction_webhooks(facts, &planned));
     findings.extend(critical::critical(facts, &planned, &surging));
     findings.extend(owners::orphans(facts, &planned));

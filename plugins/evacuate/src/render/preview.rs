@@ -45,13 +45,11 @@ pub fn show(ui: &Ui, preview: &Preview) {
     }
     for BudgetPlan { budget, needed, .. } in &preview.budgets {
         ui.status(&format!(
-            "{}: {}, allows {} now, {}; {} {} its permission",
+            "{} ({}) {}: it allows {} now, and this run needs {needed}",
             styles.bold(&escape(&format!("budget/{}", short(&budget.reference())))),
             escape(&budget.stated()),
-            budget.allowed.max(0),
             budget.needs_has(),
-            plural(*needed, "planned eviction"),
-            if *needed == 1 { "needs" } else { "need" },
+            plural(usize::try_from(budget.allowed).unwrap_or(0), "disruption"),
         ));
     }
     findings(ui, &preview.findings);

@@ -41,7 +41,7 @@ pub const CONTROLLER_SAYS: &str = "controller-says";
 /// The kind of the subject of a denial by a webhook.
 pub const WEBHOOK: &str = "webhook";
 /// The name of an unknown actor.
-pub const UNKNOWN_OWNER: &str = "an unknown owner";
+pub const UNKNOWN_CONTROLLER: &str = "an unknown controller";
 /// The name of the actor if no program removes the finalizer.
 pub const PERSON: &str = "an administrator";
 

@@ -25,6 +25,7 @@ pub struct Draft {
     pub causes: BTreeMap<CauseKey, Cause>,
     pub progressing: Vec<(ObjRef, String)>,
     pub not_started: usize,
+    pub first_not_started: Option<Box<ObjRef>>,
     pub notes: Vec<Finding>,
     /// Resources that may have more objects than could be listed.
     pub unlisted: BTreeSet<String>,
@@ -142,6 +143,7 @@ impl Draft {
             causes,
             progressing: self.progressing,
             not_started: self.not_started,
+            first_not_started: self.first_not_started,
             notes: self.notes,
         }
     }

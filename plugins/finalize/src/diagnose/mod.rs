@@ -15,7 +15,7 @@ use upkeep::report::{Finding, ObjRef, Severity};
 
 pub use self::{
     cause::{
-        Actor, CONTROLLER_SAYS, Cause, CauseKey, DENIED, Liveness, PERSON, REFUSED, UNKNOWN_OWNER, WEBHOOK,
+        Actor, CONTROLLER_SAYS, Cause, CauseKey, DENIED, Liveness, PERSON, REFUSED, UNKNOWN_CONTROLLER, WEBHOOK,
         WRITTEN_BACK,
     },
     draft::{Draft, Link},
@@ -39,6 +39,8 @@ pub struct Diagnosis {
     pub progressing: Vec<(ObjRef, String)>,
     /// Objects of the namespace whose deletion was not requested yet.
     pub not_started: usize,
+    /// One of them, as an example.
+    pub first_not_started: Option<Box<ObjRef>>,
     /// Other facts for the user, and what could not be read.
     pub notes: Vec<Finding>,
 }

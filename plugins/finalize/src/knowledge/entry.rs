@@ -184,7 +184,7 @@ impl Risk {
     pub fn warning(self) -> Option<&'static str> {
         match self {
             Self::Bookkeeping => None,
-            Self::Orphans => Some("leaves objects behind"),
+            Self::Orphans => Some("can leave objects behind"),
             Self::External => Some("leaves resources outside of the cluster"),
             Self::Data => Some("loses data"),
         }

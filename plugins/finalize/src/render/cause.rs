@@ -6,7 +6,7 @@ use upkeep::{
 };
 
 use crate::{
-    diagnose::{Actor, Cause, Diagnosis, Liveness, PERSON, UNKNOWN_OWNER},
+    diagnose::{Actor, Cause, Diagnosis, Liveness, PERSON, UNKNOWN_CONTROLLER},
     knowledge::Risk,
     remedy::{Fix, Remedy},
 };
@@ -55,7 +55,7 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec
     let holds = cause.holds.iter().filter(|held| **held != cause.key.subject);
     let holds: Vec<&ObjRef> = holds.collect();
     if !holds.is_empty() {
-        lines.push(format!("    {} {}", styles.dim("holds"), names(holds)));
+        lines.push(format!("    {} {}", styles.dim("blocks the deletion of"), names(holds)));
     }
     let behind = diagnosis.causes.iter().filter(|c| c.behind.contains(&cause.key));
     match behind.count() {
@@ -91,8 +91,8 @@ fn of_actor(actor: &Actor, styles: &Styles) -> String {
     };
     match (actor.name.as_str(), actor.liveness) {
         (PERSON, _) => "    no program removes this finalizer".to_owned(),
-        (UNKNOWN_OWNER, Liveness::Unknown) => format!("    {}{why}", styles.warn("owner unknown")),
-        (UNKNOWN_OWNER, _) => format!("    owner unknown: {liveness}{why}"),
+        (UNKNOWN_CONTROLLER, Liveness::Unknown) => format!("    {}{why}", styles.warn("finalizer owner unknown")),
+        (UNKNOWN_CONTROLLER, _) => format!("    finalizer owner unknown: {liveness}{why}"),
         (name, _) => format!("    {}: {liveness}{why}", escape(name)),
     }
 }

@@ -101,9 +101,13 @@ fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, styles: &Styl
     for (object, why) in diagnosis.progressing.iter().take(SHOWN) {
         lines.push(format!("{label} {}: {}", escape(&object.to_string()), escape(why)));
     }
-    if diagnosis.not_started > 0 {
-        let objects = plural(diagnosis.not_started, "object");
-        lines.push(format!("the deletion of {objects} has not started yet"));
+    if let Some(first) = &diagnosis.first_not_started {
+        let others = match diagnosis.not_started.saturating_sub(1) {
+            0 => String::new(),
+            others => format!(" and {}", plural(others, "other object")),
+        };
+        let first = escape(&first.to_string());
+        lines.push(format!("the deletion of {first}{others} has not started yet"));
     }
     lines.join("\n")
 }

@@ -61,7 +61,7 @@ impl Run<'_> {
                 by_hand_first(error, diagnosis).hint(format!("as a last resort, re-run with {flags}: this {warning}"))
             }
             None => error.hint(format!(
-                "re-run with {flags} to take all steps up to '{}' without questions",
+                "the next step is '{}': re-run with {flags} to allow it",
                 force.name()
             )),
         }

@@ -1,6 +1,9 @@
 //! The finding about one budget: what it allows, why, and what the user can do about it.
 
-use upkeep::report::{Finding, Severity};
+use upkeep::{
+    report::{Finding, Severity},
+    ui::plural,
+};
 
 use super::severity;
 use crate::{
@@ -79,8 +82,8 @@ impl BudgetPods<'_> {
                 "budget-waves",
                 Severity::Info,
                 format!(
-                    "{name} allows the eviction of {what} in at least {rounds} rounds: {} now, the rest later",
-                    budget.allowed
+                    "{name} allows {} now, so {what} need at least {rounds} rounds",
+                    plural(usize::try_from(budget.allowed).unwrap_or(0), "eviction")
                 ),
                 None,
             ),

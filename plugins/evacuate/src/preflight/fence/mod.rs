@@ -50,7 +50,7 @@ pub fn fences(facts: &Facts, going: &[&Pod], said: PoweredOff, delete: bool) -> 
                 fences.add(facts, node, going, said, delete)
             }
             (Ready::Unknown, _) => fences.findings.push(silent(facts, node, said)),
-            (_, PoweredOff::Yes) => fences.findings.push(heard_of(facts, node, none_is_silent)),
+            (_, PoweredOff::Yes) => fences.findings.push(reporting(facts, node, none_is_silent)),
             _ => {}
         }
         let forced = fences.planned.iter().any(|f| f.node == node.name);
@@ -108,7 +108,7 @@ impl Fences {
             unavailable: None,
         };
         if let Some(Doubt::Renewed(ago)) = node::doubt(&kubelet, facts.now) {
-            self.findings.push(just_heard_of(node, ago));
+            self.findings.push(just_reported(node, ago));
             return;
         }
         let mut evidence = evidence(facts, node);
@@ -117,11 +117,20 @@ impl Fences {
         }
         let by_taint = facts.silence.as_ref().is_some_and(|s| s.knows_taint);
         // The taint deletes every pod that does not tolerate it, planned or not.
-        let goes = |pod: &&Pod| going.iter().any(|g| g.uid == pod.uid) || by_taint && is_removed(pod);
-        let pods = facts.pods.iter().filter(|p| p.node == node.name).filter(goes).count();
+        let is_planned = |pod: &Pod| going.iter().any(|g| g.uid == pod.uid);
+        let goes = |pod: &&Pod| is_planned(pod) || by_taint && is_removed(pod);
+        let pods: Vec<&Pod> = facts.pods.iter().filter(|p| p.node == node.name).filter(goes).collect();
         let attached = facts.attachments.items().iter().filter(|a| a.node == node.name);
         let attached: Vec<String> = attached.filter_map(|a| a.volume.clone()).collect();
-        let removed = plural(pods, "pod");
+        // The report of the run does not count these.
+        let unplanned = pods.iter().filter(|pod| !is_planned(pod)).count();
+        let removed = match unplanned {
+            0 => plural(pods.len(), "pod"),
+            _ => format!(
+                "{} (including {unplanned} that a drain would skip)",
+                plural(pods.len(), "pod")
+            ),
+        };
         let detached = |verb: &str| match attached.len() {
             0 => String::new(),
             count => format!(" and {verb} {}", plural(count, "volume")),
@@ -152,7 +161,7 @@ impl Fences {
             node: node.name.clone(),
             delete,
             evidence,
-            pods,
+            pods: pods.len(),
             planned: Planned {
                 renewed,
                 by_taint,
@@ -176,7 +185,7 @@ fn silent(facts: &Facts, node: &Node, said: PoweredOff) -> Finding {
 
 /// The user confirmed it to be powered off, but its kubelet is reporting. If other nodes are unreachable, this one is
 /// drained as usual.
-fn heard_of(facts: &Facts, node: &Node, forbids: bool) -> Finding {
+fn reporting(facts: &Facts, node: &Node, forbids: bool) -> Finding {
     let since = node.ready_since.map_or_else(String::new, |at| {
         let seconds = facts.now.as_second().saturating_sub(at.as_second());
         format!(" for {}", human(seconds.saturating_mul(1_000)))
@@ -201,7 +210,7 @@ fn refusal(id: &'static str, node: &Node, evidence: String, hint: impl Into<Stri
 }
 
 /// A kubelet that is back renews its Lease first; the Ready condition follows. `ago` is in milliseconds.
-fn just_heard_of(node: &Node, ago: i64) -> Finding {
+fn just_reported(node: &Node, ago: i64) -> Finding {
     let evidence = format!(
         "node/{} may not be powered off: Ready is Unknown, but its Lease was renewed {} ago",
         node.name,

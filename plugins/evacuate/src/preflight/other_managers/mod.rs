@@ -107,7 +107,7 @@ const GROUPS: [Group; 10] = [
     },
 ];
 
-pub fn other_owners(facts: &Facts) -> Vec<Finding> {
+pub fn other_managers(facts: &Facts) -> Vec<Finding> {
     GROUPS.iter().filter_map(|group| find(group, facts)).collect()
 }
 

@@ -66,7 +66,7 @@ fn what_a_node_says_about_its_owners() {
     for (patch, expected) in table {
         let text = patch.to_string();
         let facts = facts(1, vec![node("t", patch), node("a", json!({}))], vec![]);
-        let found = other_owners(&facts);
+        let found = other_managers(&facts);
         assert_eq!(told(&found), expected.into_iter().collect::<Vec<_>>(), "{text}");
         assert!(
             found
@@ -84,14 +84,14 @@ fn only_the_nodes_of_the_run_count_and_are_put_together() {
         node("u", spot.clone()),
         node("a", spot.clone()),
     ];
-    let found = other_owners(&facts(2, nodes, vec![]));
+    let found = other_managers(&facts(2, nodes, vec![]));
     assert_eq!(
         told(&found),
         [("managed-by-karpenter", "Karpenter manages 2 nodes (node pool spot)")]
     );
     assert_eq!(names(&found[0]), ["t", "u"]);
     assert_eq!(
-        other_owners(&facts(1, vec![node("t", json!({})), node("a", spot)], vec![])),
+        other_managers(&facts(1, vec![node("t", json!({})), node("a", spot)], vec![])),
         []
     );
 }
@@ -132,12 +132,12 @@ fn locks_of_kured() {
             "kured has locked 1 node for a reboot (daemonset kube-system/kured)",
         )];
         assert_eq!(
-            told(&other_owners(&facts)),
+            told(&other_managers(&facts)),
             if expected { &told_of[..] } else { &[] },
             "{lock}"
         );
         facts.daemon_sets = unseen();
-        assert_eq!(other_owners(&facts), []);
+        assert_eq!(other_managers(&facts), []);
     }
 }
 
@@ -146,11 +146,11 @@ fn operators_at_work() {
     let mut facts = facts(1, vec![node("t", json!({})), node("a", json!({}))], vec![]);
     facts.maintenances = BTreeMap::from([("a".into(), "m-a".into())]);
     facts.leases = BTreeMap::from([("a".into(), "x".into())]);
-    assert_eq!(other_owners(&facts), []);
+    assert_eq!(other_managers(&facts), []);
     facts.maintenances.insert("t".into(), "m-t".into());
     facts.leases.insert("t".into(), "self-node-remediation".into());
     assert_eq!(
-        told(&other_owners(&facts)),
+        told(&other_managers(&facts)),
         [
             (
                 "node-maintenance",

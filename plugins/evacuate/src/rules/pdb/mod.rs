@@ -211,9 +211,18 @@ fn never(budget: &Budget, count: &Count<'_>, expected: usize, settled: bool) -> 
             ),
             Cure::Words("widen its selector to all pods of these controllers, or set minAvailable to a number".into()),
         ),
-        (1, 1) => (format!("{stated} needs its only pod"), Cure::MorePods),
-        (total, desired) if total == desired => (format!("{stated} needs all of its {total} pods"), Cure::MorePods),
-        (total, _) => (format!("{stated} needs more than its {total} pods"), Cure::MorePods),
+        (1, 1) => (
+            format!("{stated} needs the only pod that the budget selects"),
+            Cure::MorePods,
+        ),
+        (total, desired) if total == desired => (
+            format!("{stated} needs all {total} pods that the budget selects"),
+            Cure::MorePods,
+        ),
+        (total, _) => (
+            format!("{stated} needs more pods than the {total} that the budget selects"),
+            Cure::MorePods,
+        ),
     })
 }
 

@@ -143,7 +143,10 @@ fn r02_a_set_that_lacks_pods_is_not_never() {
     let class = judged(&two, &[stopping[0].clone(), stopping[1].clone(), other], Some(&set));
     assert_eq!(
         never_because(&class),
-        ("minAvailable 2 needs all of its 2 pods".into(), "MorePods".into())
+        (
+            "minAvailable 2 needs all 2 pods that the budget selects".into(),
+            "MorePods".into()
+        )
     );
     // Scaled to 2, the third one does not come back.
     let smaller = read(vec![stateful_set("db", 2)]);
@@ -249,7 +252,10 @@ fn r03_bare_pods_are_counted_by_a_number_only() {
     fewer[0].deletion = Some(k8s_openapi::jiff::Timestamp::UNIX_EPOCH);
     let seen = budget(json!({"minAvailable": 2}), json!({}));
     let class = classify(&seen, fewer.iter(), 1, Some(3), None);
-    assert_eq!(never_because(&class).0, "minAvailable 2 needs all of its 2 pods");
+    assert_eq!(
+        never_because(&class).0,
+        "minAvailable 2 needs all 2 pods that the budget selects"
+    );
 }
 
 fn failed(message: &str) -> Value {

@@ -45,6 +45,9 @@ impl<'a> Content<'a> {
                 rules::judge(lookup, draft, *item);
             } else if is_waiting || !is_among(&mut tried, *item, TRIED) || !refused(lookup, draft, *item) {
                 draft.not_started += 1;
+                draft
+                    .first_not_started
+                    .get_or_insert_with(|| Box::new(item.reference()));
             }
         }
     }

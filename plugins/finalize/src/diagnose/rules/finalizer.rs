@@ -115,7 +115,7 @@ pub fn remove(lookup: &Lookup<'_>, item: Item<'_>, name: &str, entry: Option<&En
             format!("; {} (not verified in the source code)", entry.stripped)
         }
         Some(entry) => format!("; {}", entry.stripped),
-        None => "; the consequences are unknown".to_owned(),
+        None => "; its purpose is unknown".to_owned(),
     };
     Remedy {
         risk: Some(entry.map_or(Risk::Orphans, |e| e.risk)),

@@ -12,7 +12,7 @@ use upkeep::discovery::Kind;
 use super::liveness::{Owner, by_lease, decide, pods_of, start_by_hand, unreadable};
 use crate::{
     diagnose::{
-        Actor, Answered, Liveness, Lookup, UNKNOWN_OWNER,
+        Actor, Answered, Liveness, Lookup, UNKNOWN_CONTROLLER,
         lookup::{Candidate, Grant},
     },
     facts::{ApiFailure, Item, Key, Query, Workload, is_built_in},
@@ -56,7 +56,7 @@ fn by_rights(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str) -> Answered<O
     let grants = [Grant::Finalizers, Grant::Kind];
     for grant in grants.iter().filter(|_| !is_built_in(&kind.group)) {
         match lookup.candidates(kind, namespace, grant)? {
-            Err(failure) => return Ok(Some(unreadable(UNKNOWN_OWNER, failure))),
+            Err(failure) => return Ok(Some(unreadable(UNKNOWN_CONTROLLER, failure))),
             Ok(found) if found.is_empty() => {}
             Ok(found) => return Ok(Some(by_grant(kind, grant, &found))),
         }
@@ -66,7 +66,7 @@ fn by_rights(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str) -> Answered<O
     };
     let grant = Grant::Group(group.clone());
     Ok(match lookup.candidates(kind, namespace, &grant)? {
-        Err(failure) => Some(unreadable(UNKNOWN_OWNER, failure)),
+        Err(failure) => Some(unreadable(UNKNOWN_CONTROLLER, failure)),
         Ok(found) if found.is_empty() => None,
         Ok(found) => {
             let mut owner = by_grant(kind, &grant, &found);
@@ -120,7 +120,7 @@ struct Hints<'a> {
 impl<'a> Hints<'a> {
     fn into_owner(self) -> Owner {
         if let Some(failure) = self.failure {
-            return unreadable(UNKNOWN_OWNER, failure);
+            return unreadable(UNKNOWN_CONTROLLER, failure);
         }
         let (liveness, evidence) = match (self.maybe_alive, self.named.len()) {
             (true, _) => (Liveness::MaybeAlive, String::new()),
@@ -132,7 +132,7 @@ impl<'a> Hints<'a> {
         Owner {
             remedies: stopped.take(SHOWN).map(|w| start_by_hand(w)).collect(),
             hints: self.lines,
-            actor: Actor::new(UNKNOWN_OWNER, liveness, evidence),
+            actor: Actor::new(UNKNOWN_CONTROLLER, liveness, evidence),
         }
     }
 

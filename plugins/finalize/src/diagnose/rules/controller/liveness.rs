@@ -4,7 +4,7 @@ use k8s_openapi::api::coordination::v1::Lease;
 use upkeep::ui::command;
 
 use crate::{
-    diagnose::{Actor, Answered, Liveness, Lookup, UNKNOWN_OWNER, lookup::Candidate},
+    diagnose::{Actor, Answered, Liveness, Lookup, UNKNOWN_CONTROLLER, lookup::Candidate},
     facts::{ApiFailure, Key, Workload, singular},
     remedy::{Fix, Force, Remedy},
     words::age,
@@ -143,7 +143,7 @@ pub fn decide(name: &str, candidates: &[Candidate<'_>]) -> Owner {
         1 => "1 candidate".to_owned(),
         count => format!("{count} candidates"),
     };
-    let mut owner: Owner = Actor::new(UNKNOWN_OWNER, Liveness::Unknown, evidence).into();
+    let mut owner: Owner = Actor::new(UNKNOWN_CONTROLLER, Liveness::Unknown, evidence).into();
     for Candidate { workload, .. } in candidates.iter().take(SHOWN) {
         owner.hints.push(format!("candidate: {}", pods_of(workload)));
         owner.remedies.push(start_by_hand(workload));

@@ -262,7 +262,7 @@ fn missing_rights_to_tell_are_named_once() {
     Warning: cannot set the node conditions DrainInProgress and Drained: not allowed
     Warning: cannot create Events: not allowed
     told-rights-a: drained in TIME; 2 pods gone: 2 without a replacement
-    Note: saved in SAVED: told-rights/one, told-rights/two
+    Note: the backup in SAVED has 2 deleted objects: told-rights/one, told-rights/two
       hint: 'kubectl apply -f SAVED' restores them
     --- exit Some(0)
     ");
