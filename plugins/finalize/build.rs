@@ -1,4 +1,4 @@
-//! Converts `knowledge/*.yaml` to JSON. Each run reads all entries, and that is ten times faster from JSON.
+//! Converts `knowledge/*.yaml` to JSON. Each run reads all entries, and parsing them as YAML took 47 ms.
 #![allow(clippy::print_stdout)]
 
 #[path = "../../shared/commit.rs"]
