@@ -91,6 +91,30 @@ impl Drop for Network {
     }
 }
 
+/// kube-proxy, which changes its rules in a network all the time. It runs while the file exists.
+struct Writer(Child, tempfile::NamedTempFile);
+
+impl Writer {
+    /// Returns after its first changes.
+    fn start(network: &Network) -> Self {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let mut command = Command::new("nsenter");
+        command.args(["--target", &network.process.id().to_string(), "--net"]);
+        command.args(["sh", "-c", include_str!("kube_proxy_writes.sh"), "sh"]);
+        let mut process = command.arg(file.path()).stdout(Stdio::piped()).spawn().unwrap();
+        process.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
+        Self(process, file)
+    }
+
+    /// Fails if another program has undone one of its changes.
+    fn stop(self) {
+        drop(self.1);
+        let output = self.0.wait_with_output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        assert!(!output.stdout.is_empty(), "it has changed nothing during the removal");
+    }
+}
+
 #[test]
 fn calico_with_ipip_leaves_nothing() {
     let script = "iptables-legacy-save && ipset list";
@@ -118,6 +142,7 @@ fn calico_with_ipip_leaves_nothing() {
         target: &target,
         mode: Mode::NodesOnly,
     };
+    let writer = Writer::start(&network);
     let plan = removal.on("a", &network.read());
     assert!(plan.refusals.is_empty(), "{:?}", plan.refusals);
     let batches: Vec<Batch> = plan.batches().cloned().collect();
@@ -125,6 +150,7 @@ fn calico_with_ipip_leaves_nothing() {
     assert!(output.status.success(), "{output:?}");
     let failures = failures(&output.stdout);
     assert!(failures.is_empty(), "{failures:?}");
+    writer.stop();
 
     let plan = removal.on("a", &network.read());
     assert!(plan.is_empty(), "{plan:?}");
