@@ -20,6 +20,8 @@ use crate::facts::{Agent, Cluster, Local, Process, Sandbox};
 const SHOWN: usize = 5;
 /// The chain with which kube-router replaces kube-proxy.
 const KUBE_ROUTER: &str = "KUBE-ROUTER-SERVICES";
+/// How the names of processes begin that are kube-proxy, or contain it.
+const PROXIES: [&str; 4] = ["kube-proxy", "k3s", "kubelite", "hyperkube"];
 
 /// Why nothing may be removed.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -167,9 +169,12 @@ fn services(local: &Local, target: &Target<'_>, own: &[&Claim], others: &[&Claim
     };
     let mut chains = local.tables.iter().flat_map(|table| &table.chains);
     // In its three modes: iptables, nftables and IPVS.
-    let has_proxy = chains.any(|chain| chain.name == "KUBE-SERVICES")
+    let has_rules = chains.any(|chain| chain.name == "KUBE-SERVICES")
         || local.nft.iter().any(|table| table.name == "kube-proxy")
         || local.links.iter().any(|link| link.name == "kube-ipvs0");
+    // Its rules stay when it is deleted, and then lead to old pods.
+    let is_proxy = |process: &Process| PROXIES.iter().any(|name| process.name.starts_with(name));
+    let has_proxy = has_rules && local.processes.iter().any(is_proxy);
     let is_needed = own.iter().any(replaces_proxy) && !others.iter().any(replaces_proxy);
     (is_needed && !has_proxy).then(|| {
         let title = &target.entry.title;

@@ -5,8 +5,8 @@ use std::{collections::BTreeSet, path::Path};
 use wildmatch::WildMatch;
 
 use super::{
-    context::{Context, any, file_name},
-    finds::{Evidence, Finds},
+    context::{Context, any, connects, file_name},
+    finds::{Evidence, Finds, describe},
 };
 use crate::{
     catalogue::{Entry, PLUGIN_FOLDERS, Role},
@@ -38,13 +38,27 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
             let mut files = entry.files.iter();
             files.any(|pattern| covers(pattern, path)) || is_in_configs && any(&entry.configs, name)
         });
-        if !owners.is_empty() {
+        if let (Some(owner), Some(config)) = (owners.first(), other_user(context, path)) {
+            let why = format!("the CNI configuration {} reserves addresses there", config.path);
+            finds.doubt(owner, Evidence::Common, describe(&item()), why);
+        } else if !owners.is_empty() {
             finds.add(owners, Evidence::Exact, item());
         } else if is_in_plugins {
             let owners = context.owners(|entry| entry.plugins.iter().any(|plugin| plugin == name));
             finds.add(owners, Evidence::Common, item());
         }
     }
+}
+
+/// The configuration of an unknown CNI that uses this folder of the plugin `host-local`. The folder has the name of the
+/// network, and the successor of a CNI can keep that name.
+fn other_user<'a>(context: &Context<'a>, path: &str) -> Option<&'a Config> {
+    let network = path.strip_prefix("/var/lib/cni/networks/")?;
+    context.local.configs.iter().find(|config| {
+        config.network == network
+            && connects(config.plugins.first().map(|plugin| &plugin.kind))
+            && config_owners(context, config).is_empty()
+    })
 }
 
 /// The entries that a CNI configuration can belong to. Its plugins decide; users can choose the name of the file.

@@ -7,7 +7,7 @@ use std::{
 
 use ipnet::IpNet;
 
-use super::context::Context;
+use super::context::{Context, connects};
 use crate::{
     catalogue::{Entry, Role},
     facts::{CachedResult, Local},
@@ -97,11 +97,13 @@ fn cni<'a>(context: &Context<'a>, result: &CachedResult) -> Option<&'a str> {
     Some(&context.listed(writer(context, result)?).name)
 }
 
-/// The CNI that has written a result. Old releases of libcni save the name of the network, but not the plugins.
+/// The CNI that has written a result. The name of the network only decides if the plugins cannot: old releases of libcni
+/// do not save them, and kube-router has none of its own. Others use the name of Calico with the plugin `ptp`.
 fn writer<'a>(context: &Context<'a>, result: &CachedResult) -> Option<&'a Entry> {
     let callers = context.owners(|entry| result.plugins.iter().any(|plugin| entry.plugins.contains(plugin)));
+    let is_open = |entry: &Entry| entry.plugins.is_empty() || !connects(result.plugins.first());
     let owners = match callers.is_empty() {
-        true => context.owners(|entry| context.uses_network(entry, &result.network)),
+        true => context.owners(|entry| is_open(entry) && context.uses_network(entry, &result.network)),
         false => callers,
     };
     owners.into_iter().find(|entry| entry.role == Role::Cni)

@@ -25,10 +25,7 @@ pub fn files(context: &Context<'_>, findings: &mut Vec<Finding>) {
             if plugins.any(|plugin| needs(&plugin.raw)) {
                 let missing = entry.needs.iter().filter(|file| !local.files.contains_key(*file));
                 found.extend(missing.map(|file| {
-                    let text = format!(
-                        "the {} plugin can neither start nor stop pods: {file} is missing",
-                        entry.title
-                    );
+                    let text = format!("the {} plugin cannot start pods: {file} is missing", entry.title);
                     Problem::new(Level::Crit, text, renew(context, node, entry))
                 }));
             }
@@ -57,11 +54,11 @@ mod tests {
         const FOLDER: &str = "/etc/cni/net.d";
         assert_eq!(
             said(with_calico(), &[FOLDER]),
-            ["node node1: the Calico plugin can neither start nor stop pods: /var/lib/calico/nodename is missing"]
+            ["node node1: the Calico plugin cannot start pods: /var/lib/calico/nodename is missing"]
         );
         assert_eq!(
             said(with_flannel(), &[FOLDER]),
-            ["node node1: the Flannel plugin can neither start nor stop pods: /run/flannel/subnet.env is missing"]
+            ["node node1: the Flannel plugin cannot start pods: /run/flannel/subnet.env is missing"]
         );
         assert!(said(with_calico(), &[FOLDER, "/var/lib/calico/nodename"]).is_empty());
         // The files were not read.

@@ -212,6 +212,12 @@ fn services_need_kube_proxy() {
     };
     let mut local = node();
     local.filters = vec![program];
+    // A deleted kube-proxy leaves its rules.
+    assert_eq!(said(&local, "calico", Mode::NodesOnly).len(), 1);
+    local.processes = vec![Process {
+        name: "kube-proxy".to_owned(),
+        is_in_pod: true,
+    }];
     assert!(said(&local, "calico", Mode::NodesOnly).is_empty());
 
     local.tables = vec![table("KUBE-FIREWALL")];

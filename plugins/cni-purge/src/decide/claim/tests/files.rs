@@ -163,6 +163,41 @@ fn only_existing_sandboxes_count() {
 
 /// The examples of CNI use the same name.
 #[test]
+fn another_cni_can_use_the_network_name_of_calico() {
+    const NETWORK: &str = "k8s-pod-network";
+    let files = ["/var/lib/calico", "/var/lib/cni/networks/k8s-pod-network"];
+    let mut local = local(&files, vec![config("10-ptp.conflist", NETWORK, &["ptp", "portmap"])]);
+    let (claims, doubts) = sorted(&local, &cluster(&[]));
+    assert_eq!(claims, ["calico: file /var/lib/calico"]);
+    assert_eq!(
+        doubts,
+        [
+            "calico: file /var/lib/cni/networks/k8s-pod-network: the CNI configuration /etc/cni/net.d/10-ptp.conflist \
+          reserves addresses there"
+        ]
+    );
+    // The shim has that name as well.
+    local.configs = vec![config("+kubectl-upkeep.conflist", NETWORK, &["loopback", "portmap"])];
+    assert_eq!(sorted(&local, &cluster(&[])).0.len(), 2);
+
+    local.runtime.sandboxes = vec![Sandbox {
+        id: "a".to_owned(),
+        ..Sandbox::default()
+    }];
+    let (cluster, catalogue) = (cluster(&[]), Catalogue::built_in().unwrap());
+    for (plugins, is_calico) in [(&["ptp", "portmap"][..], false), (&["calico"], true), (&[], true)] {
+        local.cache = vec![CachedResult {
+            network: NETWORK.to_owned(),
+            sandbox: "a".to_owned(),
+            plugins: plugins.iter().map(ToString::to_string).collect(),
+            ..CachedResult::default()
+        }];
+        let found = sandboxes(&Context::new(&local, &cluster, &catalogue)).unwrap();
+        assert_eq!(found.contains_key("calico"), is_calico, "{plugins:?}");
+    }
+}
+
+#[test]
 fn the_network_of_kube_router_is_not_enough() {
     let mut local = local(&[], Vec::new());
     local.runtime.sandboxes = vec![Sandbox {
