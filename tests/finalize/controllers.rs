@@ -77,9 +77,9 @@ fn s11_an_attachment_whose_driver_is_gone() {
         csi-attacher sidecar of the CSI driver: dead (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller)
         the finalizer ensures that the PersistentVolume exists while a VolumeAttachment needs it to detach the disk
         by hand     start the controller; if the finalizer stays: wait until no pod uses the volume, and check status.detachError of its VolumeAttachment; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [can leave objects behind] remove this finalizer; its VolumeAttachment can stay Terminating, because the attacher cannot find the volume
+        strip       [leaves resources outside of the cluster] remove this finalizer; the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
+      hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
     ");
     finalize(cluster, &["pv/s11", "--force-up-to=strip"]).expect(0);

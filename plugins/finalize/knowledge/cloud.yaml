@@ -493,12 +493,12 @@
   namespaces: [configconnector-operator-system]
   workloads: [configconnector-operator*]
   protects: "that all Config Connector resources of the namespace are deleted before the controller for the namespace"
-  stripped: "the controller for the namespace stays, and its RoleBindings prevent the deletion of the namespace"
+  stripped: "the controller can no longer delete the remaining Google Cloud resources of the namespace; its RoleBindings stay and prevent the deletion of the namespace"
   right: "check which Config Connector resources its namespace still contains"
-  risk: orphans
+  risk: external
   source: https://github.com/GoogleCloudPlatform/k8s-config-connector/blob/master/operator/pkg/controllers/configconnectorcontext/configconnectorcontext_controller.go
   symbol: finalizeCCContextDeletion
-  checked: {date: 2026-12-23, release: v1.155.1}
+  checked: {date: 2026-12-26, release: v1.155.1}
   basis: code
 
 - finalizers: [configconnector.cnrm.cloud.google.com/finalizer]

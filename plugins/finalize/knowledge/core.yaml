@@ -117,12 +117,12 @@
   workloads: [csi-attacher*, "*-csi-*controller*", "csi-*-controller", csi-cinder-controllerplugin, "*csi-*-provisioner*", "*.csi.ceph.com-ctrlplugin", trident-controller]
   leases: ["external-attacher-leader-*"]
   protects: "that the PersistentVolume exists while a VolumeAttachment needs it to detach the disk"
-  stripped: "its VolumeAttachment can stay Terminating, because the attacher cannot find the volume"
+  stripped: "the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume"
   right: "wait until no pod uses the volume, and check status.detachError of its VolumeAttachment"
-  risk: orphans
+  risk: external
   source: https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/csi_handler.go
   symbol: SyncNewOrUpdatedPersistentVolume
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [kubernetes.io/vac-protection]
@@ -157,12 +157,12 @@
   remover: csi-provisioner sidecar of the CSI driver
   workloads: [csi-provisioner*, "*-csi-*controller*", "csi-azure*-controller", csi-gce-pd-controller, csi-nfs-controller, csi-cinder-controllerplugin, "*csi-*-provisioner*", "*.csi.ceph.com-ctrlplugin", trident-controller]
   protects: "that a snapshot exists while a volume is restored from it"
-  stripped: "a restore from this snapshot can fail"
+  stripped: "a restore from this snapshot can fail, and its new volume can stay in the storage system without a PersistentVolume"
   right: "check why the claim that restores this snapshot stays Pending"
-  risk: orphans
+  risk: external
   source: https://github.com/kubernetes-csi/external-provisioner/blob/master/pkg/controller/controller.go
   symbol: removeSnapshotFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [snapshot.storage.kubernetes.io/volumesnapshot-bound-protection]
@@ -191,13 +191,13 @@
   protects: "that the snapshot in the storage system can be deleted before its VolumeSnapshotContent"
   stripped: "the snapshot can stay in the storage system"
   first: "to keep the snapshot, set its deletionPolicy to Retain"
-  right: "check that its VolumeSnapshot is Terminating or deleted, too"
+  right: "check that its VolumeSnapshot is Terminating; if it no longer exists and you do not need the snapshot, add the annotation snapshot.storage.kubernetes.io/volumesnapshot-being-deleted=yes"
   risk: external
   leaks:
     - {what: snapshot handle, at: /status/snapshotHandle}
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/snapshot_controller.go
   symbol: removeContentFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [snapshot.storage.kubernetes.io/volumesnapshot-as-source-protection]
@@ -274,13 +274,13 @@
   protects: "that the snapshots in the storage system can be deleted before their VolumeGroupSnapshotContent"
   stripped: "the snapshots can stay in the storage system"
   first: "to keep the snapshots, set its deletionPolicy to Retain"
-  right: "check that its VolumeGroupSnapshot is Terminating or deleted, too"
+  right: "check that its VolumeGroupSnapshot is Terminating; if it no longer exists and you do not need the snapshots, add the annotation groupsnapshot.storage.kubernetes.io/volumegroupsnapshot-being-deleted=yes"
   risk: external
   leaks:
     - {what: group snapshot handle, at: /status/volumeGroupSnapshotHandle}
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/master/pkg/sidecar-controller/groupsnapshot_helper.go
   symbol: removeGroupSnapshotContentFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [service.kubernetes.io/load-balancer-cleanup]
@@ -306,12 +306,12 @@
   remover: job-controller
   part_of: kube-controller-manager
   protects: "that the result of the pod is counted in the status of its Job"
-  stripped: "the Job can miscount its finished pods"
+  stripped: "the Job can miscount its finished pods, and repeat the work of a pod that has succeeded"
   right: "check whether a webhook denies or changes updates of the pod"
   risk: bookkeeping
   source: https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/job/job_controller.go
   symbol: removeTrackingFinalizerFromPods
-  checked: {date: 2026-12-23, release: v1.36.3}
+  checked: {date: 2026-12-26, release: v1.36.3}
   basis: code
 
 - finalizers: [customresourcecleanup.apiextensions.k8s.io]

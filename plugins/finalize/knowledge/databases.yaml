@@ -191,12 +191,12 @@
   remover: Percona operator of that database
   workloads: ["*percona*operator*", "*psmdb-operator*", "*pxc-operator*"]
   protects: "that its lock is released, which later backups of the database wait for"
-  stripped: "later backups can wait until you delete the Lease that ends with -backup-lock or -clustersync-lock"
+  stripped: "later backups and restores can wait until you delete the Lease that ends with -backup-lock or -clustersync-lock"
   right: "for a PerconaServerMongoDBBackup, check that the pods of its database are ready"
   risk: orphans
   source: https://github.com/percona/percona-server-mongodb-operator/blob/main/pkg/controller/perconaservermongodbbackup/psmdb_backup_controller.go
   symbol: runReleaseLockFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [internal.percona.com/keep-job]
@@ -204,12 +204,12 @@
   remover: Percona operator of that database
   workloads: ["*percona*operator*", "*pxc-operator*", "*pg-operator*"]
   protects: "that a backup or restore Job exists until the operator has read its result"
-  stripped: "an unfinished backup can fail or run again, and an unfinished restore can hang"
+  stripped: "garbage collection stops its pods: an unfinished backup can fail or run again, and an unfinished PerconaXtraDBCluster restore hangs with incomplete data"
   right: "wait until its pods end, then remove the finalizer if its backup or restore object is deleted"
-  risk: orphans
+  risk: data
   source: https://github.com/percona/percona-xtradb-cluster-operator/blob/main/pkg/controller/pxcbackup/controller.go
   symbol: runJobFinalizers
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [percona.com/delete-backups]
@@ -283,12 +283,12 @@
   remover: percona-postgresql-operator
   workloads: ["*percona-postgresql-operator*", "*pg-operator*"]
   protects: "that the database starts again after a restore from a snapshot"
-  stripped: "the database can stay stopped: its StatefulSets keep the annotation pgv2.percona.com/instance-suspended"
-  right: "check that all pods of the database are Ready"
+  stripped: "the database can stay stopped by the annotation pgv2.percona.com/instance-suspended on its StatefulSets, or ignore its WAL archive because the file $PGDATA/skip-wal-recovery stays"
+  right: "check that the database pods are Ready; if its PerconaPGCluster or PerconaPGBackup no longer exists, clean up by hand, then remove the finalizer"
   risk: orphans
   source: https://github.com/percona/percona-postgresql-operator/blob/main/percona/controller/pgrestore/snapshot/reconcile.go
   symbol: finalizeSnapshotRestore
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [internal.percona.com/delete-restore]
@@ -296,12 +296,12 @@
   remover: percona-postgresql-operator
   workloads: ["*percona-postgresql-operator*", "*pg-operator*"]
   protects: "that the restore is switched off in the PerconaPGCluster"
-  stripped: "if the restore had not ended, it stays switched on in the PerconaPGCluster, and later restores wait"
+  stripped: "an unfinished restore is not cancelled: it can still overwrite the database, and later restores wait until you switch it off in the PerconaPGCluster"
   right: "if its PerconaPGCluster no longer exists, remove the finalizer"
-  risk: orphans
+  risk: data
   source: https://github.com/percona/percona-postgresql-operator/blob/main/percona/controller/pgrestore/controller.go
   symbol: runFinalizers
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [percona.com/clusterset-protection]
@@ -309,12 +309,12 @@
   remover: percona-server-mysql-operator
   workloads: ["*percona-server-mysql-operator*", ps-operator, "*-ps-operator"]
   protects: "that a database is not deleted while it is a member of a ClusterSet"
-  stripped: "if it is the primary of its ClusterSet, the other databases stay read-only until a failover"
+  stripped: "if it is the primary of its ClusterSet, the other databases stay read-only until a forced failover, which can lose the last writes"
   right: "remove the database from its PerconaServerMySQLClusterSet, a primary only after a switchover"
-  risk: orphans
+  risk: data
   source: https://github.com/percona/percona-server-mysql-operator/blob/main/pkg/controller/ps/controller.go
   symbol: handleClusterSetProtectionFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [percona.com/clusterset-dissolve]
@@ -322,12 +322,12 @@
   remover: percona-server-mysql-operator
   workloads: ["*percona-server-mysql-operator*", ps-operator, "*-ps-operator"]
   protects: "that the replicas are removed from the ClusterSet"
-  stripped: "the databases stay members of the ClusterSet, so their deletion can hang"
+  stripped: "the databases stay members of the ClusterSet, so their deletion can hang, and replicas outside of this cluster keep copying the data"
   right: "check that all databases of the ClusterSet are reachable, then delete its failed remove-replica Jobs"
-  risk: orphans
+  risk: external
   source: https://github.com/percona/percona-server-mysql-operator/blob/main/pkg/controller/psclusterset/controller.go
   symbol: dissolveClusterSet
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [postgres-operator.acid.zalan.do]
@@ -335,35 +335,48 @@
   remover: Zalando postgres-operator
   workloads: ["*postgres-operator*"]
   protects: "that the StatefulSet, the Services and the volumes of the database are usually deleted"
-  stripped: "the volumes stay, and the database usually keeps running"
-  risk: orphans
+  stripped: "the volumes stay, and the database usually keeps running; with enableMasterLoadBalancer or a similar option, its load balancers can stay and be billed"
+  first: "set the reclaim policy of its PersistentVolumes to Retain"
+  risk: external
   source: https://github.com/zalando/postgres-operator/blob/master/pkg/cluster/cluster.go
   symbol: removeFinalizer
-  checked: {date: 2026-12-23, release: v2.0.1}
+  checked: {date: 2026-12-26, release: v2.0.1}
   basis: code
 
-- finalizers: [cnpg.io/deleteDatabase, cnpg.io/deletePublication, cnpg.io/deleteSubscription]
-  kinds: [Database, Publication, Subscription]
-  remover: CloudNativePG instance manager in the primary pod of the cluster
+- finalizers: [cnpg.io/deleteDatabase, cnpg.io/deletePublication]
+  kinds: [Database, Publication]
+  remover: CloudNativePG instance manager in the primary pod (or the operator, if the Cluster is deleted)
   protects: "that the object is dropped in PostgreSQL, if its reclaim policy is delete"
-  stripped: "if the reclaim policy is delete, the database, publication or subscription stays in PostgreSQL"
+  stripped: "if the reclaim policy is delete, the database or publication stays in PostgreSQL"
   right: "check the log of the primary pod, for example for open connections to the database"
   risk: orphans
   source: https://github.com/cloudnative-pg/cloudnative-pg/blob/main/internal/management/controller/finalizers.go
   symbol: finalizerReconciler
-  checked: {date: 2026-12-23, release: v1.30.0}
+  checked: {date: 2026-12-26, release: v1.30.0}
+  basis: code
+
+- finalizers: [cnpg.io/deleteSubscription]
+  kinds: [Subscription]
+  remover: CloudNativePG instance manager in the primary pod (or the operator, if the Cluster is deleted)
+  protects: "that the subscription and its replication slot at the publisher are dropped, if its reclaim policy is delete"
+  stripped: "if the reclaim policy is delete, the subscription stays, and its replication slot can fill the disk of the publisher when replication stops"
+  right: "check the log of the primary pod, and that it can reach the publisher"
+  risk: external
+  source: https://github.com/cloudnative-pg/cloudnative-pg/blob/main/internal/management/controller/finalizers.go
+  symbol: finalizerReconciler
+  checked: {date: 2026-12-26, release: v1.30.0}
   basis: code
 
 - finalizers: [cnpg.io/deleteRole]
   kinds: [DatabaseRole]
-  remover: CloudNativePG instance manager in the primary pod of the cluster
+  remover: CloudNativePG instance manager in the primary pod (or the operator, if the Cluster is deleted)
   protects: "that the role is dropped in PostgreSQL, if its reclaim policy is delete"
   stripped: "if the reclaim policy is delete, the role stays in PostgreSQL and can still log in"
   right: "check which objects in PostgreSQL still depend on the role"
   risk: external
   source: https://github.com/cloudnative-pg/cloudnative-pg/blob/main/internal/management/controller/databaserole_controller.go
   symbol: handleDeletion
-  checked: {date: 2026-12-23, release: v1.30.0}
+  checked: {date: 2026-12-26, release: v1.30.0}
   basis: code
 
 - finalizers: [cnpg.io/cleanupPlugin]
@@ -398,42 +411,39 @@
   kinds: [Database]
   remover: mariadb-operator
   workloads: ["*mariadb-operator"]
-  leases: [mariadb-operator.mariadb.com]
   protects: "that the database is dropped in MariaDB, unless its cleanupPolicy is Skip"
-  stripped: "the database stays in MariaDB"
+  stripped: "the database stays in MariaDB, which can be a server outside of the cluster (ExternalMariaDB)"
   first: "back up the database"
   right: "check that all pods of MariaDB are Ready"
-  risk: orphans
+  risk: external
   source: https://github.com/mariadb-operator/mariadb-operator/blob/main/internal/controller/database_controller_finalizer.go
   symbol: wrappedDatabaseFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [user.k8s.mariadb.com/finalizer, grant.k8s.mariadb.com/finalizer]
   kinds: [User, Grant]
   remover: mariadb-operator
   workloads: ["*mariadb-operator"]
-  leases: [mariadb-operator.mariadb.com]
   protects: "that the user is dropped or its privileges are revoked in MariaDB, unless its cleanupPolicy is Skip"
   stripped: "the user can still log in, or keeps its privileges"
   right: "check that all pods of MariaDB are Ready"
   risk: external
   source: https://github.com/mariadb-operator/mariadb-operator/blob/main/pkg/controller/sql/finalizer.go
   symbol: Finalize
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [maxscale.k8s.mariadb.com/finalizer]
   kinds: [MaxScale]
   remover: mariadb-operator
   workloads: ["*mariadb-operator"]
-  leases: [mariadb-operator.mariadb.com]
-  protects: "that the volumes of MaxScale are deleted"
-  stripped: "the volumes of MaxScale stay"
-  risk: orphans
+  protects: "that the operator tries to delete the volumes of MaxScale, and its configuration table in MariaDB"
+  stripped: "its volumes stay; with spec.config.sync (default with several replicas), the table maxscale_config stays in MariaDB, which can be outside of the cluster"
+  risk: external
   source: https://github.com/mariadb-operator/mariadb-operator/blob/main/internal/controller/maxscale_controller.go
   symbol: reconcileFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [pingcap.com/finalizer]
@@ -442,17 +452,17 @@
   workloads: ["tidb-operator*"]
   leases: [c6a50700.pingcap.com]
   protects: "that groups such as PDGroup and TiKVGroup are deleted first, with their data"
-  stripped: "the groups of the TiDB cluster stay, with their pods and data"
+  stripped: "the groups of the TiDB cluster stay, with their pods and data, and their deletion hangs without the Cluster"
   first: "set the reclaim policy of its PersistentVolumes to Retain"
   right: "check whether the Cluster is paused"
   risk: orphans
   source: https://github.com/pingcap/tidb-operator/blob/main/pkg/controllers/cluster/tasks/finalizer.go
   symbol: TaskFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [pingcap.com/finalizer]
-  kinds: [TiDBGroup, TiCDCGroup, SchedulingGroup, SchedulerGroup, TiProxyGroup, TiKVWorkerGroup, ResourceManagerGroup, RouterGroup]
+  kinds: [TiDBGroup, TiCDCGroup, SchedulingGroup, SchedulerGroup, TiKVWorkerGroup, ResourceManagerGroup, RouterGroup]
   remover: tidb-operator v2
   workloads: ["tidb-operator*"]
   leases: [c6a50700.pingcap.com]
@@ -462,9 +472,23 @@
   risk: bookkeeping
   source: https://github.com/pingcap/tidb-operator/blob/main/pkg/controllers/common/task_finalizer.go
   symbol: TaskGroupFinalizerDel
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
   owned: true
+
+- finalizers: [pingcap.com/finalizer]
+  kinds: [TiProxyGroup]
+  remover: tidb-operator v2
+  workloads: ["tidb-operator*"]
+  leases: [c6a50700.pingcap.com]
+  protects: "that the instances of the group are deleted before its Services"
+  stripped: "the Services of the group are deleted at once, so instances with a delete delay cannot be drained and can stay in Terminating"
+  right: "check the instances of the group that remain"
+  risk: orphans
+  source: https://github.com/pingcap/tidb-operator/blob/main/pkg/controllers/common/task_finalizer.go
+  symbol: TaskGroupFinalizerDel
+  checked: {date: 2026-12-26, release: main}
+  basis: code
 
 - finalizers: [pingcap.com/finalizer]
   kinds: [TiKVGroup, TiFlashGroup]
@@ -554,7 +578,7 @@
   basis: code
 
 - finalizers: [pingcap.com/finalizer]
-  kinds: [TiDB, TiCDC, TSO, Scheduling, Scheduler, TiProxy, TiKVWorker, ResourceManager, Router, DM, DMWorker]
+  kinds: [TiDB, TiCDC, TSO, Scheduling, Scheduler, TiKVWorker, ResourceManager, Router, DM, DMWorker]
   remover: tidb-operator v2
   workloads: ["tidb-operator*"]
   leases: [c6a50700.pingcap.com]
@@ -564,9 +588,23 @@
   risk: bookkeeping
   source: https://github.com/pingcap/tidb-operator/blob/main/pkg/controllers/common/task_finalizer.go
   symbol: TaskInstanceFinalizerDel
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
   owned: true
+
+- finalizers: [pingcap.com/finalizer]
+  kinds: [TiProxy]
+  remover: tidb-operator v2
+  workloads: ["tidb-operator*"]
+  leases: [c6a50700.pingcap.com]
+  protects: "that clients can disconnect before the pod is deleted, if a delete delay is set"
+  stripped: "garbage collection deletes the pod without that delay, so open connections can break"
+  right: "wait until its clients disconnect or its delete delay ends, and check that the operator can reach it"
+  risk: orphans
+  source: https://github.com/pingcap/tidb-operator/blob/main/pkg/controllers/common/task_finalizer.go
+  symbol: TaskInstanceFinalizerDel
+  checked: {date: 2026-12-26, release: main}
+  basis: code
 
 - finalizers: [pingcap.com/finalizer]
   kinds: [Backup]
@@ -615,11 +653,11 @@
   leases: [c6a50700.pingcap.com]
   protects: "that a restore ends before its object is deleted"
   stripped: "garbage collection stops a running restore: only a part of the data is restored"
-  right: "wait until the restore ends"
+  right: "wait until the restore ends; if its condition Invalid is True, it never starts: remove the finalizer"
   risk: data
   source: https://github.com/pingcap/tidb-operator/blob/main/pkg/controllers/common/job.go
   symbol: NeedRemoveFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [pingcap.com/finalizer]
@@ -652,7 +690,7 @@
   basis: code
 
 - finalizers: [mongodbatlas/finalizer]
-  kinds: [AtlasProject, AtlasDeployment, AtlasDatabaseUser, AtlasDataFederation, AtlasStreamInstance, AtlasPrivateEndpoint, AtlasNetworkContainer, AtlasNetworkPeering]
+  kinds: [AtlasDeployment, AtlasDatabaseUser, AtlasDataFederation, AtlasStreamInstance, AtlasPrivateEndpoint, AtlasNetworkContainer, AtlasNetworkPeering]
   remover: mongodb-atlas-operator
   namespaces: [mongodb-atlas-system]
   workloads: [mongodb-atlas-operator*]
@@ -662,9 +700,25 @@
   first: "to keep it in Atlas, annotate it with mongodb.com/atlas-resource-policy=keep"
   right: "check the Secret with the API key"
   risk: external
-  source: https://github.com/mongodb/mongodb-atlas-kubernetes/blob/main/internal/controller/atlasproject/project.go
+  source: https://github.com/mongodb/mongodb-atlas-kubernetes/blob/main/internal/controller/atlasdeployment/atlasdeployment_controller.go
   symbol: IsResourcePolicyKeepOrDefault
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [mongodbatlas/finalizer]
+  kinds: [AtlasProject]
+  remover: mongodb-atlas-operator
+  namespaces: [mongodb-atlas-system]
+  workloads: [mongodb-atlas-operator*]
+  leases: [06d035fb.mongodb.com]
+  protects: "that the AtlasProject exists while some kinds of objects use it, and that the project is deleted in Atlas, unless deletion protection is on"
+  stripped: "objects that use it can no longer be deleted; without deletion protection, the project stays in Atlas, and can be billed or give access"
+  first: "to keep it in Atlas, annotate it with mongodb.com/atlas-resource-policy=keep"
+  right: "check which AtlasStreamInstances, AtlasCustomRoles and AtlasPrivateEndpoints still use it, and check the Secret with the API key"
+  risk: external
+  source: https://github.com/mongodb/mongodb-atlas-kubernetes/blob/main/internal/controller/atlasproject/project.go
+  symbol: hasDependencies
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [mongodbatlas/finalizer]
@@ -735,12 +789,12 @@
   workloads: [mongodb-atlas-operator*]
   leases: [06d035fb.mongodb.com]
   protects: "that a backup policy exists while an AtlasDeployment uses it through an AtlasBackupSchedule"
-  stripped: "the operator can no longer update the backup schedules of the AtlasDeployments that use it"
+  stripped: "the AtlasDeployments that use it fail to reconcile: their backup schedules, connection Secrets and search indexes are no longer updated"
   right: "check which AtlasDeployments use it through an AtlasBackupSchedule"
   risk: orphans
   source: https://github.com/mongodb/mongodb-atlas-kubernetes/blob/main/internal/controller/atlasdeployment/backup.go
   symbol: garbageCollectBackupResource
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [mongodb.com/finalizer]
@@ -795,12 +849,12 @@
   remover: MongoDB operator
   workloads: [mongodb-kubernetes-operator*]
   protects: "that the search hosts are removed from the monitoring of Ops Manager"
-  stripped: "the search hosts stay in the monitoring of Ops Manager"
+  stripped: "the search hosts stay in Ops Manager; with member clusters (spec.clusters), the metrics forwarder and its API key can stay in them"
   right: "if its MongoDB resource no longer exists, remove the finalizer"
-  risk: bookkeeping
+  risk: external
   source: https://github.com/mongodb/mongodb-kubernetes/blob/master/controllers/operator/mongodbsearch_metrics_controller.go
   symbol: preDeletionCleanup
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [finalizer.cassandra.datastax.com]
@@ -809,8 +863,8 @@
   namespaces: [cass-operator, k8ssandra-operator]
   workloads: ["*cass-operator*"]
   leases: [b569adb7.cassandra.datastax.com]
-  protects: "that the volumes of the datacenter are deleted"
-  stripped: "the volumes with their data stay"
+  protects: "that the volumes of the datacenter are deleted, and that its nodes are decommissioned first if it has the annotation cassandra.datastax.com/decommission-on-delete"
+  stripped: "the volumes with their data stay; a requested decommission does not finish, so the other datacenters keep its nodes as dead members"
   first: "set the reclaim policy of its PersistentVolumes to Retain"
   right: "check that the Secrets in its spec still exist"
   risk: orphans
@@ -818,7 +872,7 @@
     - {what: volumes of datacenter, at: /metadata/name, inside: true}
   source: https://github.com/k8ssandra/cass-operator/blob/master/pkg/reconciliation/reconcile_datacenter.go
   symbol: ProcessDeletion
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [k8ssandracluster.k8ssandra.io/finalizer]
@@ -826,7 +880,6 @@
   remover: k8ssandra-operator
   namespaces: [k8ssandra-operator]
   workloads: ["*k8ssandra-operator*"]
-  leases: [dcabfccc.k8ssandra.io]
   protects: "that its CassandraDatacenters are deleted first, also those in other clusters"
   stripped: "its CassandraDatacenters keep running, also those in other clusters"
   first: "set the reclaim policy of its PersistentVolumes in all clusters to Retain"
@@ -857,14 +910,13 @@
   remover: k8ssandra-operator
   namespaces: [k8ssandra-operator]
   workloads: ["*k8ssandra-operator*"]
-  leases: [dcabfccc.k8ssandra.io]
   protects: "that its CassandraTasks are deleted first, also those in other clusters"
-  stripped: "its CassandraTasks stay"
+  stripped: "its CassandraTasks stay and can keep running, also in other clusters if a datacenter has k8sContext"
   right: "check that the operator can reach the other clusters"
-  risk: orphans
+  risk: external
   source: https://github.com/k8ssandra/k8ssandra-operator/blob/main/controllers/control/k8ssandratask_controller.go
   symbol: deleteCassandraTasks
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [replicatedresource.k8ssandra.io/finalizer]
@@ -872,7 +924,6 @@
   remover: k8ssandra-operator
   namespaces: [k8ssandra-operator]
   workloads: ["*k8ssandra-operator*"]
-  leases: [dcabfccc.k8ssandra.io]
   protects: "that the copies of the Secrets, also those in other clusters, are deleted first"
   stripped: "the copies of the Secrets stay, also in other clusters"
   right: "check that the operator can reach the other clusters"
@@ -905,12 +956,12 @@
   workloads: [scylla-operator]
   leases: [scylla-operator-lock]
   protects: "that the access to a remote Kubernetes cluster exists while a ScyllaDBCluster uses it"
-  stripped: "scylla-operator can no longer manage the datacenters in that cluster"
+  stripped: "scylla-operator can no longer manage or delete the datacenters in that cluster, so they keep running"
   right: "check which ScyllaDBClusters still use it"
-  risk: orphans
+  risk: external
   source: https://github.com/scylladb/scylla-operator/blob/master/pkg/controller/remotekubernetescluster/sync_finalizer.go
   symbol: syncFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [scylla-operator.scylladb.com/scylladbmanagerclusterregistration-deletion]
@@ -920,12 +971,12 @@
   workloads: [scylla-operator]
   leases: [scylla-operator-lock]
   protects: "that the cluster is deleted from ScyllaDB Manager"
-  stripped: "the cluster stays in ScyllaDB Manager"
+  stripped: "the cluster stays in ScyllaDB Manager; if the cluster still runs, its backup tasks can keep writing new backups and deleting old ones"
   right: "check that it can reach ScyllaDB Manager"
-  risk: orphans
+  risk: data
   source: https://github.com/scylladb/scylla-operator/blob/master/pkg/controller/scylladbmanagerclusterregistration/sync_finalizer.go
   symbol: syncFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [scylla-operator.scylladb.com/scylladbmanagertask-deletion]
@@ -935,12 +986,12 @@
   workloads: [scylla-operator]
   leases: [scylla-operator-lock]
   protects: "that the backup or repair task is deleted from ScyllaDB Manager"
-  stripped: "ScyllaDB Manager can keep running the task"
+  stripped: "ScyllaDB Manager can keep running the task: a backup task then writes new backups to its bucket and deletes old ones"
   right: "check that it can reach ScyllaDB Manager"
-  risk: orphans
+  risk: data
   source: https://github.com/scylladb/scylla-operator/blob/master/pkg/controller/scylladbmanagertask/sync_finalizer.go
   symbol: syncFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [redisFinalizer, redisClusterFinalizer, redisReplicationFinalizer]
@@ -988,13 +1039,13 @@
   remover: clickhouse-operator of Altinity
   namespaces: [kube-system]
   workloads: ["*clickhouse-operator*"]
-  protects: "that its PersistentVolumeClaims are deleted, unless their reclaimPolicy is Retain"
-  stripped: "its PersistentVolumeClaims stay, with their data"
+  protects: "that its tables and PersistentVolumeClaims are deleted, unless the reclaimPolicy of the claims is Retain"
+  stripped: "its PersistentVolumeClaims stay, and its tables stay in ZooKeeper and in S3 buckets, if it uses them"
   first: "back up its databases"
-  risk: orphans
+  risk: external
   source: https://github.com/Altinity/clickhouse-operator/blob/master/pkg/controller/chi/worker-deleter.go
   symbol: deleteCHI
-  checked: {date: 2026-12-23, release: release-0.25.6}
+  checked: {date: 2026-12-26, release: release-0.25.6}
   basis: code
 
 - finalizers: [dataprotection.kubeblocks.io/finalizer]
@@ -1005,13 +1056,13 @@
   protects: "that its files in the backup repository are deleted first"
   stripped: "its files stay in the backup repository"
   first: "save this backup and the backups that are based on it"
-  right: "check spec.deletionPolicy, and the Job that deletes its files"
+  right: "check spec.deletionPolicy, status.deletionFailureReason, and the Job that deletes its files; no Job starts in a Terminating namespace"
   risk: external
   leaks:
     - {what: path in the repository, at: /status/path}
   source: https://github.com/apecloud/kubeblocks/blob/main/controllers/dataprotection/backup_controller.go
   symbol: deleteBackupFiles
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [dataprotection.kubeblocks.io/finalizer]
@@ -1126,16 +1177,29 @@
   basis: code
 
 - finalizers: [dataprotection.kubeblocks.io/finalizer]
-  kinds: [ActionSet, BackupPolicy]
+  kinds: [ActionSet]
+  remover: kubeblocks-dataprotection
+  namespaces: [kb-system]
+  workloads: ["*kubeblocks*-dataprotection"]
+  protects: "that the operator sees the deletion of this object"
+  stripped: "no difference: also after a normal deletion, Backups that use this ActionSet can no longer delete their files"
+  risk: bookkeeping
+  source: https://github.com/apecloud/kubeblocks/blob/main/controllers/dataprotection/actionset_controller.go
+  symbol: deleteExternalResources
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [dataprotection.kubeblocks.io/finalizer]
+  kinds: [BackupPolicy]
   remover: kubeblocks-dataprotection
   namespaces: [kb-system]
   workloads: ["*kubeblocks*-dataprotection"]
   protects: "that the operator sees the deletion of this object"
   stripped: "nothing is lost: the operator only removes this finalizer"
   risk: bookkeeping
-  source: https://github.com/apecloud/kubeblocks/blob/main/controllers/dataprotection/actionset_controller.go
+  source: https://github.com/apecloud/kubeblocks/blob/main/controllers/dataprotection/backuppolicy_controller.go
   symbol: deleteExternalResources
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cluster.kubeblocks.io/finalizer]
@@ -1152,19 +1216,20 @@
   symbol: reconcileDeleteObject
   checked: {date: 2026-12-23, release: main}
   basis: code
+
 - finalizers: [component.kubeblocks.io/finalizer]
   kinds: [Component]
   remover: kubeblocks
   namespaces: [kb-system]
   workloads: ["*kubeblocks"]
   protects: "that its pods are deleted before its Services and Secrets"
-  stripped: "its InstanceSet, Services and Secrets stay Terminating, because they have the same finalizer"
+  stripped: "its preTerminate action is skipped, so a Redis shard can be deleted before its data has moved; its InstanceSet, Services and Secrets stay Terminating"
   first: "save its Secrets, and set the reclaim policy of its PersistentVolumes to Retain"
   right: "check whether its preTerminate action fails"
-  risk: orphans
+  risk: data
   source: https://github.com/apecloud/kubeblocks/blob/main/controllers/apps/component/component_plan_builder.go
   symbol: reconcileDeleteObject
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cluster.kubeblocks.io/finalizer]
@@ -1269,12 +1334,12 @@
   namespaces: [kb-system]
   workloads: ["*kubeblocks"]
   protects: "that a definition exists while clusters use it"
-  stripped: "kubeblocks can neither change nor delete the clusters that use the definition"
+  stripped: "kubeblocks can neither change nor delete the clusters that use the definition, so their pods keep running, also in other Kubernetes clusters"
   right: "if Clusters still use the definition, save it, remove the finalizer, and create it again"
-  risk: orphans
+  risk: external
   source: https://github.com/apecloud/kubeblocks/blob/main/controllers/apps/clusterdefinition_controller.go
   symbol: deletionHandler
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [componentversion.kubeblocks.io/finalizer, servicedescriptor.kubeblocks.io/finalizer, shardingdefinition.kubeblocks.io/finalizer, sidecardefinition.kubeblocks.io/finalizer]
@@ -1296,12 +1361,12 @@
   namespaces: [kb-system]
   workloads: ["*kubeblocks"]
   protects: "that a running operation ends first"
-  stripped: "a running operation can stop halfway"
+  stripped: "a running operation can stop halfway; a RebuildInstance can then leave an instance with its old volume deleted and its data not restored"
   right: "wait until the operation ends"
-  risk: orphans
+  risk: data
   source: https://github.com/apecloud/kubeblocks/blob/main/controllers/operations/opsrequest_controller.go
   symbol: handleDeletion
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [addon.kubeblocks.io/finalizer]
@@ -1497,17 +1562,59 @@
   basis: code
 
 - finalizers: [opensearch.org/migration]
-  kinds: [OpenSearchCluster, OpensearchUser, OpensearchRole, OpensearchUserRoleBinding, OpensearchTenant, OpensearchActionGroup, OpenSearchISMPolicy, OpensearchSnapshotPolicy, OpensearchIndexTemplate, OpensearchComponentTemplate]
+  kinds: [OpenSearchCluster]
   remover: opensearch-operator
   workloads: ["*opensearch-operator*"]
   leases: [a867c7dc.opensearch.org, a867c7dc.opensearch.opster.io]
   protects: "that an object of the old API group opensearch.opster.io is replaced before it is deleted, and is deleted with its replacement"
-  stripped: "an OpenSearch cluster of the old API group can stop, if it has no replacement yet"
+  stripped: "an old cluster without a replacement stops, and with persistence.emptyDir loses its data; a deleted replacement can be created again from the old object"
+  right: "if the group opensearch.org has no object of the same name, and you need none, remove the finalizer"
+  risk: data
+  source: https://github.com/opensearch-project/opensearch-k8s-operator/blob/main/opensearch-operator/controllers/migration_controller.go
+  symbol: MigrationFinalizer
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [opensearch.org/migration]
+  kinds: [OpensearchUser, OpensearchRole, OpensearchUserRoleBinding]
+  remover: opensearch-operator
+  workloads: ["*opensearch-operator*"]
+  leases: [a867c7dc.opensearch.org, a867c7dc.opensearch.opster.io]
+  protects: "that an object of the old API group opensearch.opster.io is replaced before it is deleted, and is deleted with its replacement"
+  stripped: "if the object of the old API group stays, the operator can create the user, role or role binding again, which allows access"
+  right: "if the group opensearch.org has no object of the same name, and you need none, remove the finalizer"
+  risk: external
+  source: https://github.com/opensearch-project/opensearch-k8s-operator/blob/main/opensearch-operator/controllers/migration_controller.go
+  symbol: MigrationFinalizer
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [opensearch.org/migration]
+  kinds: [OpensearchTenant, OpensearchActionGroup, OpensearchIndexTemplate, OpensearchComponentTemplate]
+  remover: opensearch-operator
+  workloads: ["*opensearch-operator*"]
+  leases: [a867c7dc.opensearch.org, a867c7dc.opensearch.opster.io]
+  protects: "that an object of the old API group opensearch.opster.io is replaced before it is deleted, and is deleted with its replacement"
+  stripped: "if the object of the old API group stays, the operator can create the tenant, action group or template again"
   right: "if the group opensearch.org has no object of the same name, and you need none, remove the finalizer"
   risk: orphans
   source: https://github.com/opensearch-project/opensearch-k8s-operator/blob/main/opensearch-operator/controllers/migration_controller.go
   symbol: MigrationFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [opensearch.org/migration]
+  kinds: [OpenSearchISMPolicy, OpensearchSnapshotPolicy]
+  remover: opensearch-operator
+  workloads: ["*opensearch-operator*"]
+  leases: [a867c7dc.opensearch.org, a867c7dc.opensearch.opster.io]
+  protects: "that an object of the old API group opensearch.opster.io is replaced before it is deleted, and is deleted with its replacement"
+  stripped: "if the object of the old API group stays, the operator can create the policy again, which can delete indexes or snapshots"
+  right: "if the group opensearch.org has no object of the same name, and you need none, remove the finalizer"
+  risk: data
+  source: https://github.com/opensearch-project/opensearch-k8s-operator/blob/main/opensearch-operator/controllers/migration_controller.go
+  symbol: MigrationFinalizer
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [storage.finalizers.solr.apache.org]
@@ -1532,15 +1639,15 @@
   remover: topic operator in the entity-operator Deployment of the Kafka cluster
   workloads: ["*-entity-operator", "strimzi-topic-operator"]
   protects: "that the topic is deleted in Kafka before its object"
-  stripped: "the topic and its messages stay in Kafka"
+  stripped: "the topic and its messages stay in Kafka; with the standalone topic operator, Kafka can be outside of the cluster, for example Amazon MSK"
   first: "save the messages that you still need"
   right: "check that the Kafka cluster does not have delete.topic.enable=false"
-  risk: orphans
+  risk: external
   leaks:
-    - {what: topic, at: /status/topicName, inside: true}
+    - {what: topic, at: /status/topicName}
   source: https://github.com/strimzi/strimzi-kafka-operator/blob/main/topic-operator/src/main/java/io/strimzi/operator/topic/BatchingTopicController.java
   symbol: deleteManagedTopics
-  checked: {date: 2026-12-23, release: 1.2.0}
+  checked: {date: 2026-12-26, release: 1.2.0}
   basis: code
 
 - finalizers: [operator.redpanda.com/finalizer]
@@ -1562,12 +1669,12 @@
   workloads: ["*redpanda*operator*"]
   leases: [redpanda-multicluster-raft-leader]
   protects: "that the operator deletes nothing until the StretchCluster is being deleted in every Kubernetes cluster"
-  stripped: "the brokers in this Kubernetes cluster stop, even if the other clusters still need them"
+  stripped: "the brokers in this Kubernetes cluster stop, even if other clusters need them; with persistentVolumeClaimRetentionPolicy whenDeleted: Delete, their volumes are deleted too"
   right: "check whether the StretchCluster still exists in another Kubernetes cluster"
-  risk: orphans
+  risk: data
   source: https://github.com/redpanda-data/redpanda-operator/blob/main/operator/internal/controller/redpanda/multicluster_controller.go
   symbol: findAliveCluster
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cluster.redpanda.com/broker-decommission]
@@ -1591,12 +1698,12 @@
   workloads: ["*redpanda*operator*"]
   leases: [aa9fc693.vectorized.io]
   protects: "that the topic, schema or shadow link is deleted in Redpanda, if the operator can reach it"
-  stripped: "the topic, schema or shadow link stays in Redpanda"
+  stripped: "the topic, schema or shadow link stays in Redpanda, which can be outside of the Kubernetes cluster (staticConfiguration)"
   first: "save the messages of a Topic that you still need"
-  risk: orphans
+  risk: external
   source: https://github.com/redpanda-data/redpanda-operator/blob/main/operator/internal/controller/redpanda/topic_controller.go
   symbol: deleteTopic
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [operator.redpanda.com/finalizer]
@@ -1670,20 +1777,35 @@
   checked: {date: 2026-12-23, release: v2.22.3}
   basis: code
 
-- finalizers: [deletion.finalizers.queues.rabbitmq.com, deletion.finalizers.vhosts.rabbitmq.com, deletion.finalizers.exchanges.rabbitmq.com, deletion.finalizers.bindings.rabbitmq.com, deletion.finalizers.policies.rabbitmq.com, deletion.finalizers.operatorpolicies.rabbitmq.com]
-  kinds: [Queue, Vhost, Exchange, Binding, Policy, OperatorPolicy]
+- finalizers: [deletion.finalizers.queues.rabbitmq.com, deletion.finalizers.vhosts.rabbitmq.com, deletion.finalizers.exchanges.rabbitmq.com, deletion.finalizers.bindings.rabbitmq.com]
+  kinds: [Queue, Vhost, Exchange, Binding]
   remover: messaging-topology-operator
   namespaces: [rabbitmq-system]
   workloads: ["*messaging-topology-operator*"]
   leases: [messaging-topology-operator-leader-election]
   protects: "that the object is deleted in RabbitMQ"
-  stripped: "the object stays in RabbitMQ, a queue with its messages"
+  stripped: "the object stays in RabbitMQ, a queue with its messages; with connectionSecret, that server can be outside of the cluster"
   first: "save the messages of a Queue or Vhost that you still need"
-  right: "check that the operator can reach RabbitMQ"
-  risk: orphans
+  right: "check that the operator can reach RabbitMQ; a Queue with deleteIfEmpty or deleteIfUnused waits until it is empty or has no consumers"
+  risk: external
   source: https://github.com/rabbitmq/messaging-topology-operator/blob/main/internal/controller/topology_controller.go
   symbol: removeFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [deletion.finalizers.policies.rabbitmq.com, deletion.finalizers.operatorpolicies.rabbitmq.com]
+  kinds: [Policy, OperatorPolicy]
+  remover: messaging-topology-operator
+  namespaces: [rabbitmq-system]
+  workloads: ["*messaging-topology-operator*"]
+  leases: [messaging-topology-operator-leader-election]
+  protects: "that the policy is deleted in RabbitMQ"
+  stripped: "the policy stays in RabbitMQ; with message-ttl, max-length or expires, it can still delete messages"
+  right: "check that the operator can reach RabbitMQ"
+  risk: data
+  source: https://github.com/rabbitmq/messaging-topology-operator/blob/main/internal/controller/topology_controller.go
+  symbol: removeFinalizer
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [deletion.finalizers.users.rabbitmq.com, deletion.finalizers.permissions.rabbitmq.com, deletion.finalizers.topicpermissions.rabbitmq.com]
@@ -1708,12 +1830,12 @@
   workloads: ["*messaging-topology-operator*"]
   leases: [messaging-topology-operator-leader-election]
   protects: "that the shovel, federation or schema replication is deleted in RabbitMQ"
-  stripped: "the shovel, federation or schema replication stays in RabbitMQ, and can keep running"
+  stripped: "the shovel, federation or schema replication stays in RabbitMQ, and can keep exchanging data with servers outside of the cluster"
   right: "check that the operator can reach RabbitMQ"
-  risk: orphans
+  risk: external
   source: https://github.com/rabbitmq/messaging-topology-operator/blob/main/internal/controller/topology_controller.go
   symbol: removeFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [stream.nats.io/finalizer, kv.nats.io/finalizer, objectstore.nats.io/finalizer, consumer.nats.io/finalizer]
@@ -1721,13 +1843,13 @@
   remover: nack (NATS JetStream controller)
   workloads: ["*nack*", "*jetstream-controller*"]
   protects: "that the stream, bucket or consumer is deleted in NATS, unless preventDelete is set"
-  stripped: "the stream, bucket or consumer stays in NATS"
+  stripped: "the stream, bucket or consumer stays in NATS, which can be a server outside of the cluster (spec.servers)"
   first: "back up the data that you still need"
   right: "check that nack runs with --control-loop and can reach NATS"
-  risk: orphans
+  risk: external
   source: https://github.com/nats-io/nack/blob/main/internal/controller/stream_controller.go
   symbol: deleteStream
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [account.nats.io/finalizer]
@@ -1735,12 +1857,12 @@
   remover: nack (NATS JetStream controller)
   workloads: ["*nack*", "*jetstream-controller*"]
   protects: "that the Account exists while a stream, bucket or consumer uses it"
-  stripped: "nack can no longer change or delete the streams, buckets and consumers that use the Account"
+  stripped: "nack can no longer change or delete the streams, buckets and consumers that use the Account, also on servers outside of the cluster (spec.servers)"
   right: "check that no stream, bucket or consumer still uses the Account"
-  risk: orphans
+  risk: external
   source: https://github.com/nats-io/nack/blob/main/internal/controller/account_controller.go
   symbol: findDependentResources
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [mysql.oracle.com/cluster]

@@ -21,12 +21,12 @@
   namespaces: [argocd, openshift-gitops]
   workloads: ["*argocd-application-controller*", "*gitops-application-controller*"]
   protects: "that the delete hooks of the Application run and are cleaned up"
-  stripped: "hooks that have not run are skipped, and the objects of the other hooks may stay"
+  stripped: "hooks that have not run are skipped, so what they delete can stay, also outside of the cluster; objects of other hooks can stay"
   right: "check whether a delete hook still runs or has failed"
-  risk: orphans
+  risk: external
   source: https://github.com/argoproj/argo-cd/blob/master/controller/appcontroller.go
   symbol: finalizeApplicationDeletion
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [argocd.argoproj.io/hook-finalizer]
@@ -34,12 +34,12 @@
   namespaces: [argocd, openshift-gitops]
   workloads: ["*argocd-application-controller*", "*gitops-application-controller*"]
   protects: "that Argo CD reads the result of a hook before the hook is deleted"
-  stripped: "a running sync may not get the result of the hook"
+  stripped: "a sync that still waits for this hook can fail, because the hook is missing"
   right: "remove the finalizer if the sync that created the hook has ended"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/argoproj/argo-cd/blob/master/gitops-engine/pkg/sync/sync_context.go
   symbol: removeHookFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [resources-finalizer.argocd.argoproj.io]
@@ -48,14 +48,14 @@
   namespaces: [argocd, openshift-gitops]
   workloads: ["*argocd-application-controller*", "*gitops-application-controller*"]
   protects: "that an AppProject exists while Applications use it"
-  stripped: "its Applications can no longer be synced, and their deletion can hang, until an AppProject of this name exists"
+  stripped: "until an AppProject of this name exists, its Applications cannot be synced or deleted, so their deployed objects stay, also in other clusters"
   right: "wait until its Applications are deleted, or move them to another AppProject"
-  risk: orphans
+  risk: external
   used_by:
     - {group: argoproj.io, plural: applications, at: /spec/project}
   source: https://github.com/argoproj/argo-cd/blob/master/controller/appcontroller.go
   symbol: finalizeProjectDeletion
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [resources-finalizer.argocd.argoproj.io]
@@ -81,13 +81,13 @@
   workloads: [kustomize-controller]
   leases: [kustomize-controller-leader-election]
   protects: "that the objects of the Kustomization are deleted, unless spec.prune or spec.deletionPolicy keeps them"
-  stripped: "the objects in its inventory stay, and Flux no longer manages them"
+  stripped: "the objects in its inventory stay, also in another cluster if spec.kubeConfig is set"
   first: "suspend the Kustomization to keep its objects"
   right: "check the log of kustomize-controller for objects that it cannot delete"
-  risk: orphans
+  risk: external
   source: https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go
   symbol: finalizerShouldDeleteResources
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [finalizers.fluxcd.io]
@@ -97,12 +97,12 @@
   workloads: [helm-controller]
   leases: [helm-controller-leader-election]
   protects: "that the Helm release is uninstalled before the HelmRelease is deleted"
-  stripped: "the Helm release and its objects stay, and Flux no longer manages them"
+  stripped: "the Helm release and its objects stay, also in another cluster if spec.kubeConfig is set"
   first: "suspend the HelmRelease to keep the Helm release"
-  risk: orphans
+  risk: external
   source: https://github.com/fluxcd/helm-controller/blob/main/internal/controller/helmrelease_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [finalizers.fluxcd.io]
@@ -243,12 +243,12 @@
   workloads: ["*tofu-controller", "*tf-controller"]
   leases: [1953de50.contrib.fluxcd.io]
   protects: "that the cloud resources are destroyed first, if spec.destroyResourcesOnDeletion is true"
-  stripped: "if spec.destroyResourcesOnDeletion is true, the cloud resources stay and can be billed"
+  stripped: "if spec.destroyResourcesOnDeletion is true, the cloud resources stay and can be billed; in any case, Terraform objects in spec.dependsOn keep a finalizer that blocks their deletion"
   right: "check that its source exists; in a Terminating namespace, its runner pod cannot start"
   risk: external
   source: https://github.com/flux-iac/tofu-controller/blob/main/controllers/tf_controller_finalizer.go
   symbol: finalize
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: v0.16.5}
   basis: code
 
 - finalizers: [tf.dependency.of.*]
@@ -258,12 +258,12 @@
   workloads: ["*tofu-controller", "*tf-controller"]
   leases: [1953de50.contrib.fluxcd.io]
   protects: "that the Terraform object named in the finalizer, which depends on this one, is deleted first"
-  stripped: "tofu-controller can no longer update the Terraform object that the finalizer names"
+  stripped: "tofu-controller can no longer update or delete the Terraform object that the finalizer names; its cloud resources can stay and be billed"
   right: "check whether the Terraform object that the finalizer names still exists: it depends on this one"
-  risk: orphans
+  risk: external
   source: https://github.com/flux-iac/tofu-controller/blob/main/controllers/tf_controller_finalizer.go
   symbol: TFDependencyOfPrefix
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [configsync.gke.io/reconciler]
@@ -314,12 +314,13 @@
   workloads: ["*terraform-operator*", "*terraform-cloud-operator*"]
   leases: [hashicorp-hcp-terraform-operator]
   protects: "that the workspace is deleted in HCP Terraform first, unless spec.deletionPolicy is retain"
-  stripped: "if spec.deletionPolicy is destroy, the resources of the workspace stay and can be billed"
-  right: "check the Secret in spec.token: it is deleted with its namespace"
+  stripped: "unless spec.deletionPolicy is retain, the workspace stays in HCP Terraform; with destroy, its resources stay too and can be billed"
+  right: "check the Secret in spec.token: it is deleted with its namespace; with soft or destroy, check the last run of the workspace"
+  first: "to keep the workspace and its resources, set spec.deletionPolicy to retain"
   risk: external
   source: https://github.com/hashicorp/hcp-terraform-operator/blob/main/internal/controller/workspace_controller_deletion_policy.go
   symbol: deleteWorkspace
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [project.app.terraform.io/finalizer]
@@ -430,12 +431,12 @@
   workloads: ["*pulumi*operator*", controller-manager]
   leases: [operator.pulumi.com]
   protects: "that the result of the update is recorded in its Stack first"
-  stripped: "if its Stack names it in status.currentUpdate, the Stack waits for its result forever, and can be neither updated nor deleted"
+  stripped: "if its Stack names it in status.currentUpdate, the Stack waits forever; with spec.destroyOnFinalize, its resources then stay and can be billed"
   right: "wait until the update ends; if no Stack names it in status.currentUpdate, remove the finalizer"
-  risk: orphans
+  risk: external
   source: https://github.com/pulumi/pulumi-kubernetes-operator/blob/master/operator/internal/controller/pulumi/stack_controller.go
   symbol: removeUpdateFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [finalizer.managedresource.crossplane.io]
@@ -477,12 +478,12 @@
   workloads: [crossplane]
   leases: [crossplane-leader-election-core]
   protects: "that a Usage from a Composition stays until the resource in spec.by is deleted"
-  stripped: "the used resource can be deleted before the resource that uses it"
+  stripped: "the used resource can be deleted too early; the resource that uses it can then fail to delete its cloud resources"
   right: "check why the resource in spec.by still exists"
-  risk: orphans
+  risk: external
   source: https://github.com/crossplane/crossplane/blob/main/internal/controller/protection/usage/reconciler.go
   symbol: RemoveFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [composite.apiextensions.crossplane.io]
@@ -650,12 +651,12 @@
   workloads: [kro, "*-kro"]
   leases: [controller.kro.run]
   protects: "that kro stops its controller for this kind, and deletes the CRD if it may"
-  stripped: "nothing is lost: by default, kro keeps the CRD and its objects"
+  stripped: "if the Helm value config.allowCRDDeletion is true, the CRD and its objects stay; by default, kro keeps them anyway"
   first: "check that the Helm value config.allowCRDDeletion is false"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/kubernetes-sigs/kro/blob/main/pkg/controller/resourcegraphdefinition/controller_status.go
   symbol: setUnmanaged
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [kro.run/finalizer]
@@ -678,13 +679,13 @@
   workloads: [kro, "*-kro"]
   leases: [controller.kro.run]
   protects: "that what kro created for the object is deleted first"
-  stripped: "what kro created for the object stays"
+  stripped: "what kro created for the object stays; if these objects manage cloud resources, those stay and are billed"
   first: "back up the data of the objects that kro created for it"
   right: "check that the ResourceGraphDefinition of this kind still exists, because kro needs it"
-  risk: orphans
+  risk: external
   source: https://github.com/kubernetes-sigs/kro/blob/main/pkg/controller/instance/deletion.go
   symbol: reconcileDeletion
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [argoproj.io/finalizer]
@@ -707,11 +708,11 @@
   namespaces: [kapp-controller]
   workloads: [kapp-controller]
   protects: "that everything that it installed is deleted first"
-  stripped: "what it installed can stay in the cluster"
+  stripped: "what it installed can stay, also in another cluster if spec.cluster is set"
   first: "to keep what it installed, set spec.noopDelete to true on the App and on its PackageInstall"
   right: "check that its ServiceAccount still exists; status.usefulErrorMessage names the error"
-  risk: orphans
+  risk: external
   source: https://github.com/carvel-dev/kapp-controller/blob/develop/pkg/app/crd_app.go
   symbol: unblockDeletion
-  checked: {date: 2026-12-23, release: v0.53.1}
+  checked: {date: 2026-12-26, release: v0.53.1}
   basis: code

@@ -52,7 +52,6 @@
   remover: karpenter
   namespaces: [kube-system, karpenter]
   workloads: ["*karpenter*"]
-  leases: [karpenter-leader-election]
   protects: "that the class exists while NodeClaims use it"
   stripped: "nothing is lost: karpenter can delete the machines of its NodeClaims without it"
   right: "set another class in the NodePools that use it: karpenter then replaces their nodes"
@@ -61,7 +60,7 @@
     - {group: karpenter.sh, plural: nodeclaims, at: /spec/nodeClassRef/name}
   source: https://github.com/Azure/karpenter-provider-azure/blob/main/pkg/controllers/nodeclass/termination/controller.go
   symbol: finalize
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cluster.cluster.x-k8s.io]
@@ -694,12 +693,12 @@
   workloads: [capv-controller-manager]
   leases: [capv-controller-manager-runtime]
   protects: "that the claim of an address exists until the virtual machine is deleted"
-  stripped: "nothing is lost: the IPAM provider already releases the address when the claim becomes Terminating"
+  stripped: "with the Metal3 IPAM provider, another machine can get the address while this one still uses it; the in-cluster provider releases it anyway"
   right: "wait until its VSphereVM is deleted"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/kubernetes-sigs/cluster-api-provider-vsphere/blob/main/controllers/vspherevm_ipaddress_reconciler.go
   symbol: deleteIPAddressClaims
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [vspheredeploymentzone.infrastructure.cluster.x-k8s.io]
@@ -756,7 +755,7 @@
   workloads: [capo-controller-manager]
   leases: [controller-leader-election-capo]
   protects: "that the bastion, load balancer, router, network and security groups that the provider created are deleted before their object"
-  stripped: "the load balancer and the network that the provider created stay, and can be billed"
+  stripped: "the load balancer and network that the provider created, and the servers of remaining Machines, stay and can be billed"
   right: "check which Machines of the cluster still exist"
   risk: external
   leaks:
@@ -764,7 +763,7 @@
     - {what: load balancer, at: /status/apiServerManagedLoadBalancer/id}
   source: https://github.com/kubernetes-sigs/cluster-api-provider-openstack/blob/main/controllers/openstackcluster_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [openstackmachine.infrastructure.cluster.x-k8s.io]
@@ -851,12 +850,12 @@
   workloads: [caph-controller-manager]
   leases: [hetzner.cluster.x-k8s.io]
   protects: "that the load balancer, network and placement groups that the provider created are deleted before their object"
-  stripped: "the load balancer that the provider created stays and is billed"
+  stripped: "the load balancer that the provider created, and the servers of remaining HCloudMachines, stay and are billed"
   right: "check which HCloudMachines of the cluster still exist"
   risk: external
   source: https://github.com/syself/cluster-api-provider-hetzner/blob/main/controllers/hetznercluster_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [infrastructure.cluster.x-k8s.io/hcloudmachine, hcloudmachine.infrastructure.cluster.x-k8s.io]
@@ -883,12 +882,12 @@
   workloads: [caph-controller-manager]
   leases: [hetzner.cluster.x-k8s.io]
   protects: "that the server is deprovisioned, and its HetznerBareMetalHost is free for other machines"
-  stripped: "the kubelet keeps running on the server, with access to the cluster"
+  stripped: "the kubelet keeps running on the server, with access to the cluster, and garbage collection starts to delete its HetznerBareMetalHost"
   right: "check the conditions of its HetznerBareMetalHost"
   risk: external
   source: https://github.com/syself/cluster-api-provider-hetzner/blob/main/controllers/hetznerbaremetalmachine_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [infrastructure.cluster.x-k8s.io/hetznerbaremetalhost, hetznerbaremetalhost.infrastructure.cluster.x-k8s.io]
@@ -987,34 +986,34 @@
 - finalizers: [ipam.cluster.x-k8s.io/ReleaseAddress]
   kinds: [IPAddressClaim]
   remover: Cluster API IPAM provider, usually the in-cluster one
-  namespaces: [capi-ipam-in-cluster-system]
-  workloads: [capi-ipam-in-cluster-controller-manager]
+  namespaces: [capi-ipam-in-cluster-system, capi-ipam-infoblox-system]
+  workloads: [capi-ipam-in-cluster-controller-manager, capi-ipam-infoblox-controller-manager]
   leases: ["7bb7acb4.ipam.cluster.x-k8s.io"]
   protects: "that the address is released before its claim is deleted"
-  stripped: "the IPAddress stays, so no other machine can get its address"
+  stripped: "the IPAddress stays, so no other machine can get its address; with the Infoblox provider, its host record stays in Infoblox, too"
   first: "check that no machine uses its address"
   right: "check that neither its pool nor its Cluster is paused"
-  risk: orphans
+  risk: external
   leaks:
     - {what: IPAddress, at: /status/addressRef/name, inside: true}
   source: https://github.com/kubernetes-sigs/cluster-api-ipam-provider-in-cluster/blob/main/pkg/ipamutil/reconciler.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ipam.cluster.x-k8s.io/ProtectAddress]
   kinds: [IPAddress]
   remover: Cluster API IPAM provider, usually the in-cluster one
-  namespaces: [capi-ipam-in-cluster-system]
-  workloads: [capi-ipam-in-cluster-controller-manager]
+  namespaces: [capi-ipam-in-cluster-system, capi-ipam-infoblox-system]
+  workloads: [capi-ipam-in-cluster-controller-manager, capi-ipam-infoblox-controller-manager]
   leases: ["7bb7acb4.ipam.cluster.x-k8s.io"]
   protects: "that an address stays reserved as long as its claim exists"
   stripped: "a second machine can get the address while the first one still uses it"
-  right: "wait until its IPAddressClaim is deleted"
+  right: "check if its IPAddressClaim still exists: the controller removes this finalizer only while it deletes the claim"
   risk: orphans
   source: https://github.com/kubernetes-sigs/cluster-api-ipam-provider-in-cluster/blob/main/pkg/ipamutil/reconciler.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ipam.cluster.x-k8s.io/ProtectPool]
@@ -1034,19 +1033,35 @@
   checked: {date: 2026-12-23, release: main}
   basis: code
 
+- finalizers: [ipam.cluster.x-k8s.io/ProtectPool]
+  kinds: [InfobloxIPPool]
+  remover: capi-ipam-infoblox-controller-manager
+  namespaces: [capi-ipam-infoblox-system]
+  workloads: [capi-ipam-infoblox-controller-manager]
+  leases: ["7bb7acb4.ipam.cluster.x-k8s.io"]
+  protects: "that a pool exists while IPAddressClaims use it"
+  stripped: "its claims can no longer release their addresses, so their host records stay in Infoblox, with their DNS names"
+  right: "wait until the machines that use its addresses are deleted"
+  risk: external
+  used_by:
+    - {group: ipam.cluster.x-k8s.io, plural: ipaddressclaims, at: /spec/poolRef/name}
+  source: https://github.com/telekom/cluster-api-ipam-provider-infoblox/blob/main/internal/controllers/infobloxippool.go
+  symbol: ProtectPoolFinalizer
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
 - finalizers: [metal3cluster.infrastructure.cluster.x-k8s.io]
   kinds: [Metal3Cluster]
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that the Machines of the cluster are deleted before the Metal3Cluster"
   stripped: "hosts can stay provisioned and keep running: the provider cannot delete a Metal3Machine without its Metal3Cluster"
   right: "check which Machines of the Cluster still exist: they must be deleted first"
   risk: external
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/controllers/metal3cluster_controller.go
   symbol: reconcileClusterDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3machine.infrastructure.cluster.x-k8s.io]
@@ -1054,14 +1069,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that the host is deprovisioned and released before its Metal3Machine is deleted"
   stripped: "the host keeps running with its old image, and no other machine can use it"
   right: "check the state and the errors of its BareMetalHost"
   risk: external
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3machine_manager.go
   symbol: Delete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3machine.infrastructure.cluster.x-k8s.io]
@@ -1069,14 +1083,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that a host keeps its addresses until the deletion of its Metal3Machine begins"
   stripped: "a host that is still in use can lose its addresses to a second host"
   right: "wait until its Metal3Machine is deleted"
   risk: orphans
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3machine_manager.go
   symbol: DissociateM3Metadata
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3dataclaim.infrastructure.cluster.x-k8s.io]
@@ -1084,14 +1097,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that the Metal3Data of the claim is deleted too"
   stripped: "the Metal3Data stays, so its Metal3DataTemplate can no longer be deleted"
   right: "check that its Metal3DataTemplate exists and is not paused"
   risk: orphans
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3datatemplate_manager.go
   symbol: deleteMetal3DataAndClaim
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3dataclaim.infrastructure.cluster.x-k8s.io]
@@ -1099,14 +1111,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that Metal3Data exists as long as its claim"
   stripped: "nothing is lost: capm3-controller-manager still waits for the claim, and then releases the addresses"
   right: "wait until its Metal3DataClaim is deleted"
   risk: bookkeeping
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3datatemplate_manager.go
   symbol: deleteMetal3DataAndClaim
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3data.infrastructure.cluster.x-k8s.io]
@@ -1114,14 +1125,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that the addresses of the host are released before its Metal3Data is deleted"
   stripped: "its IPClaims can hang in Terminating, and then their addresses stay reserved"
   right: "wait until its Metal3DataClaim is deleted"
   risk: orphans
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3data_manager.go
   symbol: ReleaseLeases
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3data.infrastructure.cluster.x-k8s.io]
@@ -1129,14 +1139,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that a host keeps its address until its Metal3Data is deleted"
   stripped: "a host that is still in use can lose its address to a second host"
   right: "wait until its Metal3Data is deleted"
   risk: orphans
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3data_manager.go
   symbol: releaseAddressFromM3Pool
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3data.infrastructure.cluster.x-k8s.io]
@@ -1144,14 +1153,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that the claim of an address exists until the Metal3Data of its host is deleted"
   stripped: "nothing is lost: the IPAM provider already releases the address when the claim becomes Terminating"
   right: "wait until its Metal3Data is deleted"
   risk: bookkeeping
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/baremetal/metal3data_manager.go
   symbol: releaseAddressFromPool
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3datatemplate.infrastructure.cluster.x-k8s.io]
@@ -1159,7 +1167,6 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that a Metal3DataTemplate exists while claims and Metal3Data use it"
   stripped: "its claims and its Metal3Data can no longer be deleted: their controller needs the template"
   right: "wait until the Machines that use it are deleted"
@@ -1168,7 +1175,7 @@
     - {group: infrastructure.cluster.x-k8s.io, plural: metal3dataclaims, at: /spec/template/name}
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/controllers/metal3datatemplate_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [metal3remediation.infrastructure.cluster.x-k8s.io]
@@ -1176,14 +1183,13 @@
   remover: capm3-controller-manager
   namespaces: [capm3-system]
   workloads: [capm3-controller-manager]
-  leases: [controller-leader-election-capm3]
   protects: "that the host is powered on again before its Metal3Remediation is deleted"
-  stripped: "the host can stay powered off"
+  stripped: "the host can stay powered off, and its Node can lose its labels and annotations, or keep the taint node.kubernetes.io/out-of-service"
   right: "if status.phase is Deleting machine, remove the finalizer: the controller never does"
   risk: orphans
   source: https://github.com/metal3-io/cluster-api-provider-metal3/blob/main/controllers/metal3remediation_controller.go
   symbol: reconcileNormal
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ippool.ipam.metal3.io]
@@ -1191,7 +1197,6 @@
   remover: ipam-controller-manager of Metal3
   namespaces: [metal3-ipam-system, capm3-system]
   workloads: ["*ipam-controller-manager"]
-  leases: [controller-leader-election-ipam-capm3]
   protects: "that an IPPool exists while its addresses are in use"
   stripped: "its claims can no longer be deleted: their controller needs the pool"
   right: "wait until the machines that use its addresses are deleted"
@@ -1201,7 +1206,7 @@
     - {group: ipam.cluster.x-k8s.io, plural: ipaddressclaims, at: /spec/poolRef/name}
   source: https://github.com/metal3-io/ip-address-manager/blob/main/controllers/ippool_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ipclaim.ipam.metal3.io, ipam.metal3.io/ipaddressclaim]
@@ -1209,14 +1214,13 @@
   remover: ipam-controller-manager of Metal3
   namespaces: [metal3-ipam-system, capm3-system]
   workloads: ["*ipam-controller-manager"]
-  leases: [controller-leader-election-ipam-capm3]
   protects: "that the address is released before its claim is deleted"
   stripped: "the IPAddress stays and reserves its address, so its IPPool can no longer be deleted"
   right: "wait until its other finalizers are removed: a host may still use the address"
   risk: orphans
   source: https://github.com/metal3-io/ip-address-manager/blob/main/ipam/ippool_manager.go
   symbol: deleteAddress
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ipaddress.ipam.metal3.io, ipam.metal3.io/ipaddress]
@@ -1224,14 +1228,13 @@
   remover: ipam-controller-manager of Metal3
   namespaces: [metal3-ipam-system, capm3-system]
   workloads: ["*ipam-controller-manager"]
-  leases: [controller-leader-election-ipam-capm3]
   protects: "that an address stays reserved as long as its claim exists"
   stripped: "the address is free while its host still uses it, so a second host can get it"
   right: "wait until its claim is deleted: the address is still in use"
   risk: orphans
   source: https://github.com/metal3-io/ip-address-manager/blob/main/ipam/ippool_manager.go
   symbol: deleteAddress
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [baremetalhost.metal3.io]
@@ -1463,13 +1466,13 @@
   namespaces: [self-node-remediation, openshift-workload-availability]
   workloads: [self-node-remediation-controller-manager]
   leases: [547f6cb6.medik8s.io]
-  protects: "that the taint remediation.medik8s.io/self-node-remediation is removed from the node"
-  stripped: "the node can keep the taint remediation.medik8s.io/self-node-remediation, which blocks new pods"
+  protects: "that the taints of the remediation are removed from the node"
+  stripped: "the node can keep the taints remediation.medik8s.io/self-node-remediation, which blocks new pods, and node.kubernetes.io/out-of-service, which evicts pods"
   right: "wait until the time in status.timeAssumedRebooted has passed, then check status.lastError"
   risk: orphans
   source: https://github.com/medik8s/self-node-remediation/blob/main/internal/controller/selfnoderemediation_controller.go
   symbol: recoverNode
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [foregroundDeleteNodeMaintenance]
@@ -1479,9 +1482,9 @@
   workloads: [node-maintenance-operator-controller-manager]
   leases: [135b1886.medik8s.io]
   protects: "that the node is uncordoned, and loses its maintenance taints"
-  stripped: "the node stays cordoned, and keeps the taint medik8s.io/drain"
+  stripped: "the node stays cordoned, and keeps the taint medik8s.io/drain and the label that excludes it from remediation"
   risk: orphans
   source: https://github.com/medik8s/node-maintenance-operator/blob/main/internal/controller/nodemaintenance_controller.go
   symbol: stopNodeMaintenanceOnDeletion
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code

@@ -201,11 +201,12 @@
   workloads: [fleet-controller*]
   leases: [fleet-controller-leader-election-shard*]
   protects: "that fleet-controller can mark its clusters as no longer scheduled"
-  stripped: "its clusters can stay marked as scheduled, and get no more updates from Fleet"
-  risk: orphans
+  stripped: "its clusters can stay marked as scheduled: they get no more updates, and keep the workloads of Bundles that no longer target them"
+  right: "check that the environment variable EXPERIMENTAL_SCHEDULES of fleet-controller is true"
+  risk: external
   source: https://github.com/rancher/fleet/blob/main/internal/cmd/controller/reconciler/schedule_controller.go
   symbol: deleteSchedule
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [karmada.io/execution-controller]
@@ -322,11 +323,11 @@
   namespaces: [karmada-system]
   leases: [karmada-controller-manager]
   protects: "that the EndpointSlice collected from the member cluster is deleted from the Karmada control plane"
-  stripped: "the EndpointSlice stays in the Karmada control plane"
-  risk: orphans
+  stripped: "the EndpointSlice stays in the Karmada control plane, and its copies stay in the member clusters that import the Service"
+  risk: external
   source: https://github.com/karmada-io/karmada/blob/master/pkg/controllers/mcs/endpointslice_controller.go
   symbol: removeFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [karmada.io/mcs-endpointslice-collect-controller]
@@ -350,13 +351,13 @@
   workloads: ["*karmada-operator*"]
   leases: [karmada-operator]
   protects: "that the deletion of the Karmada control plane has begun, unless the label operator.karmada.io/disable-cascading-deletion is true"
-  stripped: "the Karmada control plane keeps running"
+  stripped: "the Karmada control plane keeps running, also in another cluster if spec.hostCluster names one"
   first: "back up the etcd of its control plane"
   right: "check that its spec.suspend is not true"
-  risk: orphans
+  risk: external
   source: https://github.com/karmada-io/karmada/blob/master/operator/pkg/controller/karmada/controller.go
   symbol: removeFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [cluster.open-cluster-management.io/api-resource-cleanup]
@@ -365,13 +366,13 @@
   namespaces: [open-cluster-management-hub]
   workloads: ["cluster-manager-registration-controller"]
   protects: "that the rights of the cluster on the hub are deleted, and none of its ManifestWorks is left"
-  stripped: "nothing is lost: the registration controller deletes the rights of the cluster on the hub anyway"
+  stripped: "if the cluster registered with the driver awsirsa, its IAM role and its EKS access entry for the hub stay in AWS"
   first: "back up what the ManifestWorks of this cluster deployed"
   right: "check why ManifestWorks remain in the namespace of this cluster"
-  risk: bookkeeping
+  risk: external
   source: https://github.com/open-cluster-management-io/ocm/blob/main/pkg/registration/hub/managedcluster/controller.go
   symbol: removeClusterRBACResources
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cluster.open-cluster-management.io/manifest-work-cleanup]
@@ -407,14 +408,13 @@
   namespaces: [open-cluster-management-agent]
   workloads: [klusterlet-work-agent, klusterlet-agent]
   protects: "that the objects of the ManifestWork are deleted from this cluster first"
-  stripped: "nothing is lost: garbage collection deletes the objects anyway"
+  stripped: "objects that also have an owner of another kind stay; garbage collection deletes the other objects anyway"
   right: "check which objects in status.appliedResources are still Terminating"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/open-cluster-management-io/ocm/blob/main/pkg/work/spoke/controllers/finalizercontroller/appliedmanifestwork_finalize_controller.go
   symbol: syncAppliedManifestWork
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
-  owned: true
 
 - finalizers: [work.open-cluster-management.io/manifest-work-cleanup]
   kinds: [ManifestWorkReplicaSet]
@@ -639,11 +639,11 @@
   workloads: ["*hub-agent*"]
   leases: [136224848560.hub.fleet.azure.com]
   protects: "that the approval requests of the update run are deleted"
-  stripped: "the approval requests stay"
+  stripped: "the approval requests stay, and a new update run with the same name can use the old approvals and update member clusters without waiting"
   risk: orphans
   source: https://github.com/Azure/fleet/blob/main/pkg/controllers/updaterun/controller.go
   symbol: handleDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [kubernetes-fleet.io/override-cleanup]
@@ -696,13 +696,13 @@
   remover: control-plane-operator
   workloads: [control-plane-operator]
   leases: [control-plane-operator-leader-elect]
-  protects: "that the hosted cluster can delete its load balancers and volumes before its control plane stops"
+  protects: "that the hosted cluster can delete its load balancers and volumes first, if the annotation hypershift.openshift.io/cleanup-cloud-resources is true"
   stripped: "the load balancers and volumes of the hosted cluster can stay and be billed"
   right: "wait 10 minutes: control-plane-operator then stops waiting for the load balancers and volumes"
   risk: external
   source: https://github.com/openshift/hypershift/blob/main/control-plane-operator/controllers/hostedcontrolplane/hostedcontrolplane_controller.go
   symbol: removeCloudResources
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [hypershift.openshift.io/component-finalizer]
@@ -891,13 +891,13 @@
   namespaces: [hypershift]
   workloads: [operator]
   leases: [hypershift-operator-leader-elect]
-  protects: "that the ConfigMap that reserves a pair of nodes for the cluster is deleted"
-  stripped: "the ConfigMap that reserves a pair of nodes for the cluster stays"
+  protects: "that the ConfigMap and the placeholder Deployment that reserve a pair of nodes for the cluster are deleted"
+  stripped: "the ConfigMap stays; if the cluster still waits for nodes, its placeholder Deployment stays too, and keeps billed machines running"
   right: "check why the finalizer hypershift.openshift.io/finalizer remains"
-  risk: orphans
+  risk: external
   source: https://github.com/openshift/hypershift/blob/main/hypershift-operator/controllers/scheduler/aws/dedicated_request_serving_nodes.go
   symbol: handleDeletion
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [openshift.io/destroy-cluster]
@@ -1102,12 +1102,12 @@
   workloads: ["*kamaji"]
   leases: [kamaji.clastix.io]
   protects: "that the credentials of the tenant exist until its data is deleted from the datastore"
-  stripped: "if its TenantControlPlane is being deleted, that can hang, because kamaji needs this Secret"
+  stripped: "if its TenantControlPlane is being deleted, that can hang, and the data and the user of the tenant stay in the datastore"
   right: "if its TenantControlPlane is Terminating, resolve that first; if it is already deleted, remove the finalizer"
-  risk: orphans
+  risk: external
   source: https://github.com/clastix/kamaji/blob/master/internal/resources/datastore/datastore_storage_config.go
   symbol: Delete
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [kamaji.clastix.io/TenantControlPlane]
@@ -1117,14 +1117,14 @@
   workloads: ["*kamaji"]
   leases: [kamaji.clastix.io]
   protects: "that a DataStore exists while tenants use it"
-  stripped: "kamaji can neither update nor delete the tenants that use it"
+  stripped: "kamaji can neither update nor delete the tenants that use it, so their data and users stay in the datastore"
   right: "migrate the tenants in status.usedBy to another DataStore"
-  risk: orphans
+  risk: external
   used_by:
     - {group: kamaji.clastix.io, plural: tenantcontrolplanes, at: /status/storage/dataStoreName}
   source: https://github.com/clastix/kamaji/blob/master/controllers/datastore_controller.go
   symbol: DataStoreTCPFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [hnc.x-k8s.io/hasSubnamespace]
@@ -1164,13 +1164,13 @@
   workloads: ["*capsule-controller-manager"]
   leases: [42c733ea.clastix.capsule.io]
   protects: "that the namespaces of the Tenant are deleted first"
-  stripped: "the GlobalResourceQuotas of its rules can stay"
+  stripped: "the GlobalResourceQuotas of its rules can stay, and its namespaces that contain a TenantResource can stay Terminating"
   first: "back up the data in its namespaces"
   right: "check which pods in its namespaces still exist"
   risk: orphans
   source: https://github.com/projectcapsule/capsule/blob/main/internal/controllers/tenant/metadata.go
   symbol: ensureMetadata
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [controller.projectcapsule.dev/finalize, capsule.clastix.io/resources]
@@ -1224,12 +1224,12 @@
   workloads: [ks-controller-manager]
   leases: [ks-controller-manager-leader-election]
   protects: "that KubeSphere 3 deletes the gateway of the namespace"
-  stripped: "the gateway of the namespace can stay"
+  stripped: "the gateway of the namespace can stay; if its type is LoadBalancer, its load balancer stays too and can be billed"
   right: "with KubeSphere 4, remove the finalizer"
-  risk: orphans
+  risk: external
   source: https://github.com/kubesphere/kubesphere/blob/release-3.4/pkg/controller/namespace/namespace_controller.go
   symbol: deleteGateway
-  checked: {date: 2026-12-23, release: release-3.4}
+  checked: {date: 2026-12-26, release: release-3.4}
   basis: code
 
 - finalizers: [kubesphere.io/cascading-deletion]

@@ -201,12 +201,12 @@
   namespaces: [kube-system]
   workloads: [kube-ovn-controller]
   protects: "that its port in OVN is deleted, and its addresses are released"
-  stripped: "its address can stay reserved in the memory of kube-ovn-controller"
+  stripped: "its address can stay reserved in the memory of kube-ovn-controller; with --gc-interval=0, its port can also stay in OVN"
   first: "check that no pod uses its address"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/kubeovn/kube-ovn/blob/master/pkg/controller/ip.go
   symbol: handleUpdateIP
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [kubeovn.io/kube-ovn-controller, kube-ovn-controller]
@@ -412,12 +412,12 @@
   workloads: ["*kong-operator*", "*gateway-operator-controller-manager"]
   leases: [a7feedc84.konghq.com]
   protects: "that the DataPlanes, ControlPlanes and NetworkPolicies of the Gateway are deleted first"
-  stripped: "nothing is lost by default: garbage collection deletes these objects anyway"
+  stripped: "if the Gateway uses Konnect credentials from another namespace, a KongReferenceGrant can stay there and allow their use; garbage collection deletes the rest"
   right: "check the ControlPlanes, DataPlanes and NetworkPolicies of the Gateway that remain"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/Kong/kong-operator/blob/main/controller/gateway/controller_cleanup.go
   symbol: cleanup
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [gateway-operator.konghq.com/hybrid-gateway-cleanup]
@@ -427,14 +427,13 @@
   workloads: ["*kong-operator*", "*gateway-operator-controller-manager"]
   leases: [a7feedc84.konghq.com]
   protects: "that the KongCertificates and KongSNIs which the operator made from it are deleted first"
-  stripped: "nothing is lost: garbage collection deletes these objects anyway"
+  stripped: "if the Gateway mirrors an existing Konnect control plane, its TLS certificates and private keys can stay in Konnect; otherwise garbage collection deletes everything"
   right: "check the KongCertificates and KongSNIs that remain: they may wait for Konnect"
-  risk: bookkeeping
+  risk: external
   source: https://github.com/Kong/kong-operator/blob/main/controller/hybridgateway/controller.go
   symbol: handleDeletion
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
-  owned: true
 
 - finalizers: ["gateway-operator.konghq.com/hybrid-*route-cleanup"]
   kinds: [HTTPRoute, GRPCRoute, TLSRoute, TCPRoute, UDPRoute]
@@ -503,12 +502,27 @@
   workloads: ["*kong-operator*", "*gateway-operator-controller-manager"]
   leases: [a7feedc84.konghq.com]
   protects: "that the client certificate in the Secret is deleted in Konnect first"
-  stripped: "the DataPlanes of the KonnectExtension can lose their connection to Konnect"
+  stripped: "the DataPlanes of the KonnectExtension can lose their connection to Konnect; before kong-operator 2.1, the certificate stays in Konnect and allows access"
   right: "delete the KonnectExtension that uses this Secret, if you no longer need it"
-  risk: orphans
+  risk: external
   source: https://github.com/Kong/kong-operator/blob/main/controller/konnect/konnectextension_controller.go
   symbol: KonnectCleanupFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [gateway.konghq.com/konnect-cleanup]
+  kinds: [KonnectExtension]
+  remover: kong-operator
+  namespaces: [kong-system]
+  workloads: ["*kong-operator*", "*gateway-operator-controller-manager"]
+  leases: [a7feedc84.konghq.com]
+  protects: "that its client certificate is deleted in Konnect, and the finalizers of its Secret are removed"
+  stripped: "its Secret can keep finalizers that nothing removes; before kong-operator 2.1, the client certificate stays in Konnect and allows access"
+  right: "check that no DataPlane or ControlPlane uses it, and that its KonnectAPIAuthConfiguration exists and is valid"
+  risk: external
+  source: https://github.com/Kong/kong-operator/blob/main/controller/konnect/konnectextension_controller.go
+  symbol: KonnectCleanupFinalizer
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [gateway.konghq.com/konnect-cleanup]
@@ -522,9 +536,10 @@
   risk: external
   leaks:
     - {what: Konnect object, at: /status/konnect/id}
+    - {what: Konnect object, at: /status/id}
   source: https://github.com/Kong/kong-operator/blob/main/controller/konnect/reconciler_generic.go
   symbol: KonnectCleanupFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [gateway.operator.konghq.com/konnect-gateway-controlplane]
@@ -707,12 +722,12 @@
   namespaces: [istio-operator]
   workloads: [istio-operator*]
   protects: "that the Istio control plane is removed with its IstioOperator"
-  stripped: "the control plane stays, including its webhooks"
+  stripped: "the control plane stays, including its webhooks and gateways; the load balancers of the gateways stay and can be billed"
   right: "remove the finalizer; Istio stays until you uninstall it with istioctl"
-  risk: orphans
+  risk: external
   source: https://github.com/istio/istio/blob/1.23.6/operator/pkg/controller/istiocontrolplane/istiocontrolplane_controller.go
   symbol: finalizer
-  checked: {date: 2026-12-23, release: 1.23.6}
+  checked: {date: 2026-12-26, release: 1.23.6}
   basis: code
   legacy: 1.24.0
 
@@ -735,12 +750,12 @@
   remover: submariner-operator
   namespaces: [submariner-operator]
   workloads: ["*submariner-operator*"]
-  protects: "that Submariner has two minutes to remove its routes and firewall rules from the nodes"
-  stripped: "the routes and firewall rules of Submariner stay on the nodes"
-  risk: orphans
+  protects: "that Submariner has two minutes to remove its routes and firewall rules from the nodes, and this cluster from the broker"
+  stripped: "the routes and firewall rules of Submariner stay on the nodes; its Endpoint stays at the broker, so other clusters keep their tunnel settings"
+  risk: external
   source: https://github.com/submariner-io/submariner-operator/blob/devel/controllers/submariner/cleanup.go
   symbol: runComponentCleanup
-  checked: {date: 2026-12-23, release: v0.19.0-rc3}
+  checked: {date: 2026-12-26, release: v0.19.0-rc3}
   basis: code
 
 - finalizers: [controllers.submariner.io/cleanup]
@@ -748,12 +763,12 @@
   remover: submariner-operator
   namespaces: [submariner-operator]
   workloads: ["*submariner-operator*"]
-  protects: "that CoreDNS no longer forwards clusterset.local to Submariner"
-  stripped: "CoreDNS still forwards clusterset.local to Submariner"
-  risk: orphans
+  protects: "that CoreDNS no longer forwards clusterset.local to Submariner, and that exported Services are removed from the broker"
+  stripped: "CoreDNS still forwards clusterset.local to Submariner, and the exported Services stay at the broker and in other clusters"
+  risk: external
   source: https://github.com/submariner-io/submariner-operator/blob/devel/controllers/servicediscovery/cleanup.go
   symbol: doCleanup
-  checked: {date: 2026-12-23, release: v0.19.0-rc3}
+  checked: {date: 2026-12-26, release: v0.19.0-rc3}
   basis: code
 
 - finalizers: [submariner.io/globalnet-internal-service]
@@ -837,11 +852,11 @@
   workloads: [operator, "*tailscale-operator*"]
   protects: "that its Tailscale Service is deleted in the tailnet first, unless another cluster uses it too"
   stripped: "its Tailscale Service can stay in the tailnet"
-  right: "check that the ProxyGroup in the annotation tailscale.com/proxy-group exists"
+  right: "check that the ProxyGroup in the annotation tailscale.com/proxy-group exists; for a Service, it must also be available"
   risk: external
   source: https://github.com/tailscale/tailscale/blob/main/cmd/k8s-operator/ingress-for-pg.go
   symbol: maybeCleanup
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [tailscale.com/kube-apiserver-finalizer]
@@ -952,14 +967,15 @@
   workloads: ["*ngrok-operator*-manager"]
   leases: [ngrok-operator-leader]
   protects: "that ngrok-operator first removes its finalizers from other objects, and its registration at ngrok"
-  stripped: "the cluster stays registered at ngrok, and the finalizers of ngrok-operator stay on other objects"
+  stripped: "the cluster stays registered at ngrok, and other objects keep the finalizers of ngrok-operator; with spec.drain.policy Delete, its endpoints and domains stay too"
   right: "check the errors of the drain in its status"
+  first: "to keep the endpoints, domains and IP policies, set spec.drain.policy to Retain"
   risk: external
   leaks:
     - {what: ngrok resource, at: /status/id}
   source: https://github.com/ngrok/ngrok-operator/blob/main/internal/controller/base_controller.go
   symbol: RemoveAndSyncFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ngrok.com/finalizer, k8s.ngrok.com/finalizer]
@@ -1055,7 +1071,7 @@
   basis: code
 
 - finalizers: [finalizers.consul.hashicorp.com]
-  kinds: [ControlPlaneRequestLimit, ExportedServices, IngressGateway, JWTProvider, Mesh, PeeringAcceptor, PeeringDialer, ProxyDefaults, RateLimit, SamenessGroup, ServiceDefaults, ServiceIntentions, ServiceResolver, ServiceRouter, ServiceSplitter, TerminatingGateway]
+  kinds: [ControlPlaneRequestLimit, ExportedServices, IngressGateway, JWTProvider, Mesh, PeeringAcceptor, PeeringDialer, ProxyDefaults, RateLimit, SamenessGroup, ServiceDefaults, ServiceIntentions, ServiceResolver, ServiceRouter, ServiceSplitter]
   remover: consul-connect-injector
   namespaces: [consul]
   workloads: ["*-connect-injector"]
@@ -1066,5 +1082,20 @@
   risk: external
   source: https://github.com/hashicorp/consul-k8s/blob/main/control-plane/controllers/configentries/configentry_controller.go
   symbol: ReconcileEntry
-  checked: {date: 2026-12-23, release: v2.0.3}
+  checked: {date: 2026-12-26, release: v2.0.3}
+  basis: code
+
+- finalizers: [finalizers.consul.hashicorp.com]
+  kinds: [TerminatingGateway]
+  remover: consul-connect-injector
+  namespaces: [consul]
+  workloads: ["*-connect-injector"]
+  leases: [consul-controller-lock]
+  protects: "that the config entry is deleted in Consul, and that the ACL role of the gateway loses its permissions for the linked services"
+  stripped: "the config entry stays in Consul; with global.acls.manageSystemACLs, the ACL role of the gateway keeps write access to the linked services"
+  right: "check that the connect-injector can reach the Consul servers"
+  risk: external
+  source: https://github.com/hashicorp/consul-k8s/blob/main/control-plane/controllers/configentries/configentry_controller.go
+  symbol: ReconcileEntry
+  checked: {date: 2026-12-26, release: v2.0.3}
   basis: code

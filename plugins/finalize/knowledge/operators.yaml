@@ -20,22 +20,19 @@
   remover: external-secrets
   namespaces: [external-secrets]
   workloads: ["external-secrets", "*-external-secrets"]
-  leases: [external-secrets-controller]
   protects: "that the Secret is deleted with it, if deletionPolicy is Delete"
-  stripped: "nothing is lost: garbage collection deletes the Secret anyway"
-  risk: bookkeeping
+  stripped: "garbage collection deletes a Secret anyway; only a target in spec.target.manifest with creationPolicy Orphan and deletionPolicy Delete stays"
+  risk: orphans
   source: https://github.com/external-secrets/external-secrets/blob/main/pkg/controllers/externalsecret/externalsecret_controller.go
   symbol: cleanupManagedSecrets
-  checked: {date: 2026-12-23, release: v2.9.0}
+  checked: {date: 2026-12-26, release: v2.9.0}
   basis: code
-  owned: true
 
 - finalizers: [externalsecrets.external-secrets.io/clusterexternalsecret-cleanup]
   kinds: [ClusterExternalSecret]
   remover: external-secrets
   namespaces: [external-secrets]
   workloads: ["external-secrets", "*-external-secrets"]
-  leases: [external-secrets-controller]
   protects: "that its finalizer is removed from the namespaces that have its ExternalSecrets"
   stripped: "namespaces that have its ExternalSecrets cannot be deleted until you remove the finalizer externalsecrets.external-secrets.io/ces-NAME from them"
   risk: orphans
@@ -43,7 +40,7 @@
     - {what: finalizer of namespaces, at: /status/provisionedNamespaces, inside: true}
   source: https://github.com/external-secrets/external-secrets/blob/main/pkg/controllers/clusterexternalsecret/clusterexternalsecret_controller.go
   symbol: cleanupExternalSecrets
-  checked: {date: 2026-12-23, release: v2.9.0}
+  checked: {date: 2026-12-26, release: v2.9.0}
   basis: code
 
 - finalizers: ["externalsecrets.external-secrets.io/ces-*"]
@@ -51,14 +48,13 @@
   remover: external-secrets
   namespaces: [external-secrets]
   workloads: ["external-secrets", "*-external-secrets"]
-  leases: [external-secrets-controller]
   protects: "that external-secrets notices that the namespace is being deleted"
   stripped: "nothing is lost: the ExternalSecret is deleted with the namespace"
   right: "remove the finalizer, if the ClusterExternalSecret named after ces- no longer selects the namespace"
   risk: bookkeeping
   source: https://github.com/external-secrets/external-secrets/blob/main/pkg/controllers/clusterexternalsecret/clusterexternalsecret_controller.go
   symbol: removeNamespaceFinalizer
-  checked: {date: 2026-12-23, release: v2.9.0}
+  checked: {date: 2026-12-26, release: v2.9.0}
   basis: code
 
 - finalizers: [pushsecret.externalsecrets.io/finalizer]
@@ -66,7 +62,6 @@
   remover: external-secrets
   namespaces: [external-secrets]
   workloads: ["external-secrets", "*-external-secrets"]
-  leases: [external-secrets-controller]
   protects: "that the pushed secret is deleted from the provider, if deletionPolicy is Delete"
   stripped: "the secret stays at the provider"
   right: "check its SecretStore and the credentials of the store"
@@ -83,7 +78,6 @@
   remover: external-secrets
   namespaces: [external-secrets]
   workloads: ["external-secrets", "*-external-secrets"]
-  leases: [external-secrets-controller]
   protects: "that a store exists while a PushSecret with deletionPolicy Delete needs it"
   stripped: "PushSecrets with deletionPolicy Delete can no longer delete their secrets at the provider"
   right: "check which PushSecrets with deletionPolicy Delete still use the store"
@@ -98,7 +92,6 @@
   remover: external-secrets
   namespaces: [external-secrets]
   workloads: ["external-secrets", "*-external-secrets"]
-  leases: [external-secrets-controller]
   protects: "that a generated credential is revoked first, if its generator can do that, for example Grafana or GitLab"
   stripped: "the credential can stay valid"
   right: "check the credentials of its generator, for example for Grafana or GitLab"
@@ -186,14 +179,13 @@
   workloads: ["onepassword*operator*"]
   leases: [c26807fd.onepassword.com]
   protects: "that the Secret of the item is deleted with it"
-  stripped: "nothing is lost: garbage collection deletes the Secret anyway"
+  stripped: "the Secret stays if the operator did not create it, but only updated it; otherwise garbage collection deletes it"
   right: "remove the finalizer, if the object is a Deployment without 1Password annotations"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/1Password/onepassword-operator/blob/main/internal/controller/onepassworditem_controller.go
   symbol: cleanupKubernetesSecret
-  checked: {date: 2026-12-23, release: v1.12.0}
+  checked: {date: 2026-12-26, release: v1.12.0}
   basis: code
-  owned: true
 
 - finalizers: ["finalizers.gatekeeper.sh/*"]
   remover: Gatekeeper before 3.15
@@ -240,16 +232,29 @@
   basis: code
 
 - finalizers: [operator.grafana.com/finalizer]
-  kinds: [GrafanaAlertRuleGroup, GrafanaContactPoint, GrafanaDashboard, GrafanaDatasource, GrafanaLibraryPanel, GrafanaManifest, GrafanaMuteTiming, GrafanaNotificationPolicy, GrafanaNotificationTemplate]
+  kinds: [GrafanaAlertRuleGroup, GrafanaContactPoint, GrafanaDashboard, GrafanaDatasource, GrafanaLibraryPanel, GrafanaManifest, GrafanaMuteTiming, GrafanaNotificationTemplate]
   remover: grafana-operator
   workloads: ["*grafana-operator*"]
   protects: "that dashboards, alerts and other content are deleted in Grafana before their object"
-  stripped: "the content stays in Grafana"
+  stripped: "the content stays in Grafana, which can be outside of the cluster; data sources and public dashboards can still give access"
   right: "check that Grafana responds, and that nothing in Grafana still uses the content"
-  risk: orphans
+  risk: external
   source: https://github.com/grafana/grafana-operator/blob/master/controllers/controller_shared.go
   symbol: removeFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
+  basis: code
+
+- finalizers: [operator.grafana.com/finalizer]
+  kinds: [GrafanaNotificationPolicy]
+  remover: grafana-operator
+  workloads: ["*grafana-operator*"]
+  protects: "that the notification policy is reset in Grafana, and that another one can be applied"
+  stripped: "the policy stays in Grafana, which can be outside of the cluster; other policies are ignored until you remove the Grafana object's annotation operator.grafana.com/applied-notificationpolicy"
+  right: "check that the operator can log in to Grafana"
+  risk: external
+  source: https://github.com/grafana/grafana-operator/blob/master/controllers/notificationpolicy_controller.go
+  symbol: finalize
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [operator.grafana.com/finalizer]
@@ -257,13 +262,13 @@
   remover: grafana-operator
   workloads: ["*grafana-operator*"]
   protects: "that the folder is deleted in Grafana before its object, with its dashboards and alert rules"
-  stripped: "the folder stays in Grafana, with its content"
+  stripped: "the folder and its content stay in Grafana, which can be outside of the cluster"
   first: "export the dashboards and alert rules in the folder"
   right: "check that the operator can log in to Grafana"
-  risk: orphans
+  risk: external
   source: https://github.com/grafana/grafana-operator/blob/master/controllers/folder_controller.go
   symbol: finalize
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [monitoring.coreos.com/status-cleanup]
@@ -465,11 +470,11 @@
   workloads: ["*datadog*operator*"]
   leases: [datadog-operator-lock]
   protects: "that nodes lose the labels of agent profiles"
-  stripped: "nodes can keep the label agent.datadoghq.com/datadogagentprofile"
+  stripped: "nodes can keep the label agent.datadoghq.com/datadogagentprofile; before release 1.27, the ClusterRoles, ClusterRoleBindings and APIServices of the agent can stay too"
   risk: orphans
   source: https://github.com/DataDog/datadog-operator/blob/main/internal/controller/finalizer/finalizer.go
   symbol: HandleFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [finalizer.datadoghq.com/csi-driver]
@@ -493,26 +498,26 @@
   workloads: ["*splunk-operator*"]
   leases: [270bec8c.splunk.com]
   protects: "that its PersistentVolumeClaims are deleted"
-  stripped: "its PersistentVolumeClaims stay, with the data"
+  stripped: "its PersistentVolumeClaims stay, with the data, but garbage collection can delete the Secret with the passwords of Splunk"
   first: "set the reclaim policy of its PersistentVolumes to Retain"
-  right: "if its namespace is Terminating, too, remove the finalizer"
+  right: "if its namespace is Terminating, too, remove the finalizer; otherwise, for a ClusterManager, check which Splunk objects still refer to it"
   risk: orphans
   leaks:
     - {what: volumes of, at: /metadata/name, inside: true}
   source: https://github.com/splunk/splunk-operator/blob/main/pkg/splunk/splkcontroller/finalizers.go
   symbol: CheckForDeletion
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
+
 - finalizers: [enterprise.splunk.com/delete-pvc]
   kinds: [Queue, ObjectStorage]
-  remover: splunk-operator
-  namespaces: [splunk-operator]
-  workloads: ["*splunk-operator*"]
+  remover: an administrator
+  part_of: no-program
   protects: "that its PersistentVolumeClaims are deleted, but this kind has none"
   stripped: "nothing is lost: this kind has no volumes"
   right: "remove the finalizer: no controller handles this kind"
   risk: bookkeeping
-  source: https://github.com/splunk/splunk-operator/blob/main/pkg/splunk/splkcontroller/finalizers.go
-  symbol: CheckForDeletion
-  checked: {date: 2026-12-23, release: main}
-  basis: code
+  source: https://github.com/splunk/splunk-operator/blob/main/pkg/splunk/enterprise/finalizers.go
+  symbol: DeleteSplunkPvc
+  checked: {date: 2026-12-26, release: main}
+  basis: constant

@@ -125,11 +125,11 @@
   namespaces: [catalog]
   workloads: ["*catalog-controller-manager*"]
   protects: "that the ClusterServiceClasses and ClusterServicePlans of the broker are deleted with it"
-  stripped: "nothing is lost: garbage collection deletes its ClusterServiceClasses and ClusterServicePlans anyway"
-  risk: bookkeeping
+  stripped: "ClusterServiceClasses and ClusterServicePlans that users created for this broker stay; garbage collection deletes the others"
+  risk: orphans
   source: https://github.com/kubernetes-retired/service-catalog/blob/master/pkg/controller/controller_clusterservicebroker.go
   symbol: reconcileClusterServiceBroker
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [imageregistry.operator.openshift.io/finalizer]
@@ -153,11 +153,11 @@
   namespaces: [pipelines-as-code, openshift-pipelines]
   workloads: [pipelines-as-code-watcher]
   protects: "that an unfinished run leaves its queue, and the next run can start"
-  stripped: "queued runs can stay queued until the watcher restarts"
+  stripped: "queued runs can stay queued until the watcher restarts, and the Git provider can still show this run as unfinished"
   risk: orphans
   source: https://github.com/openshift-pipelines/pipelines-as-code/blob/main/pkg/reconciler/finalizer.go
   symbol: FinalizeKind
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [pipelinesascode.tekton.dev]
@@ -371,12 +371,12 @@
   namespaces: [arc-systems]
   workloads: ["*gha-rs-controller*", "*gha-runner-scale-set-controller*"]
   protects: "that a running job ends, and the runner is removed at GitHub"
-  stripped: "a running job can be aborted"
+  stripped: "a running job can be aborted, and the runner can stay registered at GitHub"
   right: "wait until the job ends, or cancel it at GitHub"
-  risk: orphans
+  risk: external
   source: https://github.com/actions/actions-runner-controller/blob/master/controllers/actions.github.com/ephemeralrunner_controller.go
   symbol: cleanupRunnerFromService
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [ephemeralrunner.actions.github.com/finalizer]
@@ -385,12 +385,12 @@
   namespaces: [arc-systems]
   workloads: ["*gha-rs-controller*", "*gha-runner-scale-set-controller*"]
   protects: "that the pods and Secrets of the runner and its job are deleted"
-  stripped: "pods and Secrets that the job created can stay"
+  stripped: "the runner can stay registered at GitHub, because the controller then skips the runner-registration-finalizer; pods and Secrets of its job can stay"
   right: "wait until the job ends, or cancel it at GitHub"
-  risk: orphans
+  risk: external
   source: https://github.com/actions/actions-runner-controller/blob/master/controllers/actions.github.com/ephemeralrunner_controller.go
   symbol: cleanupContainerHooksResources
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [ephemeralrunnerset.actions.github.com/finalizer]
@@ -482,12 +482,12 @@
   workloads: ["*temporal-worker-controller*"]
   leases: [98e39f52.temporal.io]
   protects: "that the Connection exists while a WorkerDeployment uses it"
-  stripped: "WorkerDeployments that use it can no longer be updated or deleted"
+  stripped: "WorkerDeployments that use it can no longer be updated or deleted, so their worker versions stay at Temporal"
   right: "check that no WorkerDeployment uses it any more, then remove the finalizer"
-  risk: orphans
+  risk: external
   source: https://github.com/temporalio/temporal-worker-controller/blob/main/internal/controller/worker_controller.go
   symbol: removeConnectionFinalizerIfUnused
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [temporal.io/delete-protection]
@@ -618,16 +618,16 @@
 
 - finalizers: [brokers.eventing.knative.dev]
   kinds: [Broker]
-  remover: Knative kafka-controller
+  remover: Knative kafka-controller or natsjetstream-broker-controller, by the class of the Broker
   namespaces: [knative-eventing]
-  workloads: ["kafka-*controller*"]
-  protects: "that the controller tries to delete the topic that it created in Kafka"
-  stripped: "the topic that Knative created stays in Kafka with its events"
+  workloads: ["kafka-*controller*", natsjetstream-broker-controller]
+  protects: "that the controller tries to delete the Kafka topic or NATS stream that it created"
+  stripped: "the Kafka topic or NATS stream that Knative created stays with its events"
   right: "if kafka-controller logs 'no topic annotated on broker', remove the finalizer"
   risk: external
   source: https://github.com/knative-extensions/eventing-kafka-broker/blob/main/control-plane/pkg/reconciler/broker/broker.go
   symbol: finalizeNonExternalBrokerTopic
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [kafkachannels.messaging.knative.dev, kafkasinks.eventing.knative.dev]
@@ -718,11 +718,11 @@
   namespaces: [knative-operator]
   workloads: [knative-operator]
   protects: "that knative-operator tries to delete the objects that it installed, except CRDs"
-  stripped: "the webhook configurations of Knative can stay, and block changes to Knative objects"
-  risk: orphans
+  stripped: "the webhook configurations of Knative can stay, and block changes to Knative objects; with clusterProfileRef, Knative keeps running in the other cluster"
+  risk: external
   source: https://github.com/knative/operator/blob/main/pkg/reconciler/knativeserving/knativeserving.go
   symbol: FinalizeKind
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [finalizer.keda.sh]
@@ -740,7 +740,7 @@
   basis: code
 
 - finalizers: [finalizer.keda.sh]
-  kinds: [ScaledJob, TriggerAuthentication, ClusterTriggerAuthentication, CloudEventSource, ClusterCloudEventSource]
+  kinds: [ScaledJob, TriggerAuthentication, ClusterTriggerAuthentication]
   remover: keda-operator
   namespaces: [keda, openshift-keda, kube-system]
   workloads: [keda-operator]
@@ -750,7 +750,21 @@
   risk: bookkeeping
   source: https://github.com/kedacore/keda/blob/main/controllers/keda/scaledjob_finalizer.go
   symbol: finalizeScaledJob
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
+  basis: code
+
+- finalizers: [finalizer.keda.sh]
+  kinds: [CloudEventSource, ClusterCloudEventSource]
+  remover: keda-operator
+  namespaces: [keda, openshift-keda, kube-system]
+  workloads: [keda-operator]
+  leases: [operator.keda.sh]
+  protects: "that keda-operator stops sending events to the destination"
+  stripped: "if keda-operator is running, it can keep sending events to the destination until it restarts"
+  risk: orphans
+  source: https://github.com/kedacore/keda/blob/main/controllers/eventing/finalizer.go
+  symbol: FinalizeCloudEventSourceResource
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [kueue.x-k8s.io/managed]
@@ -820,12 +834,12 @@
   workloads: ["*kueue*-controller-manager"]
   leases: [c1f6bfd2.kueue.x-k8s.io]
   protects: "that the job is stopped before its Workload is deleted"
-  stripped: "the job can run without quota until kueue checks it again"
+  stripped: "the job can run without quota until kueue checks it again, and pods of a pod group can stay Terminating"
   first: "let its running job end"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/kubernetes-sigs/kueue/blob/main/pkg/controller/jobframework/reconciler.go
   symbol: RemoveFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [inferenceservice.finalizers]
@@ -858,19 +872,32 @@
   checked: {date: 2026-12-23, release: v0.20.0}
   basis: code
 
-- finalizers: [localmodel.kserve.io/finalizer, localmodelnamespacecache.kserve.io/finalizer]
-  kinds: [LocalModelCache, LocalModelNamespaceCache]
+- finalizers: [localmodel.kserve.io/finalizer]
+  kinds: [LocalModelCache]
   remover: kserve-localmodel-controller-manager
   namespaces: [kserve, kubeflow, opendatahub, redhat-ods-applications]
   workloads: [kserve-localmodel-controller-manager]
-  leases: [kserve-local-model-manager-leader-lock]
   protects: "that the LocalModelNodes no longer list the cached model, so their agents can delete it"
-  stripped: "the cached model stays on the disks of the nodes"
+  stripped: "the cached model stays on the disks of the nodes and takes up space"
   right: "check that the LocalModelNodeGroups in spec.nodeGroups exist: the controller needs them"
-  risk: orphans
+  risk: external
   source: https://github.com/kserve/kserve/blob/master/pkg/controller/v1alpha1/localmodel/reconcilers/utils.go
   symbol: DeleteModelFromNodes
-  checked: {date: 2026-12-23, release: v0.20.0}
+  checked: {date: 2026-12-26, release: v0.20.0}
+  basis: code
+
+- finalizers: [localmodelnamespacecache.kserve.io/finalizer]
+  kinds: [LocalModelNamespaceCache]
+  remover: kserve-localmodel-controller-manager
+  namespaces: [kserve, kubeflow, opendatahub, redhat-ods-applications]
+  workloads: [kserve-localmodel-controller-manager]
+  protects: "that the LocalModelNodes no longer list the cached model, and that its PersistentVolumes and its download claim can be deleted"
+  stripped: "the cached model stays on the disks of the nodes, and its PersistentVolumes and its download claim stay"
+  right: "check that the LocalModelNodeGroups in spec.nodeGroups exist: the controller needs them"
+  risk: external
+  source: https://github.com/kserve/kserve/blob/master/pkg/controller/v1alpha1/localmodel/reconcilers/utils.go
+  symbol: DeleteModelFromNodes
+  checked: {date: 2026-12-26, release: v0.20.0}
   basis: code
 
 - finalizers: [serving.kserve.io/llmisvc-finalizer]
@@ -906,7 +933,7 @@
 - finalizers: [profile-finalizer]
   kinds: [Profile]
   remover: Kubeflow profile-controller
-  namespaces: [kubeflow]
+  namespaces: [kubeflow, profiles-system]
   workloads: [profiles-deployment]
   protects: "that the cloud access that spec.plugins gave to the ServiceAccount default-editor is revoked"
   stripped: "the cloud access that spec.plugins gave to the ServiceAccount default-editor is not revoked"
@@ -914,7 +941,7 @@
   risk: external
   source: https://github.com/kubeflow/dashboard/blob/main/components/profile-controller/controllers/profile_controller.go
   symbol: PROFILEFINALIZER
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [clean-metrics-in-db]
@@ -922,14 +949,13 @@
   remover: katib-controller
   namespaces: [kubeflow]
   workloads: [katib-controller]
-  leases: [3fbc96e9.katib.kubeflow.org]
   protects: "that the metrics of the Trial are deleted from the database of Katib"
-  stripped: "the metrics stay in the database"
+  stripped: "the metrics stay in the database, which can be a server outside of the cluster (katib-external-db)"
   right: "check that katib-db-manager and its database are running"
-  risk: orphans
+  risk: external
   source: https://github.com/kubeflow/katib/blob/master/pkg/controller.v1beta1/trial/trial_controller_util.go
   symbol: updateFinalizers
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [update-prometheus-metrics]
@@ -937,13 +963,12 @@
   remover: katib-controller
   namespaces: [kubeflow]
   workloads: [katib-controller]
-  leases: [3fbc96e9.katib.kubeflow.org]
   protects: "that the number of deleted experiments in its Prometheus metrics is right"
   stripped: "nothing is lost: only that number is too low"
   risk: bookkeeping
   source: https://github.com/kubeflow/katib/blob/master/pkg/controller.v1beta1/experiment/experiment_controller_util.go
   symbol: updatePrometheusMetrics
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [ray.io/gcs-ft-redis-cleanup-finalizer]
@@ -952,12 +977,12 @@
   workloads: ["*kuberay-operator*"]
   leases: [ray-operator-leader]
   protects: "that a Job tries to delete the data of the cluster from Redis"
-  stripped: "the data of the cluster stays in Redis"
+  stripped: "the data of the cluster stays in Redis, which can be a server outside of the Kubernetes cluster (redisAddress)"
   right: "check why its head pod is still Terminating"
-  risk: orphans
+  risk: external
   source: https://github.com/ray-project/kuberay/blob/master/ray-operator/controllers/ray/raycluster_controller.go
   symbol: GCSFaultToleranceRedisCleanupFinalizer
-  checked: {date: 2026-12-23, release: v1.7.0}
+  checked: {date: 2026-12-26, release: v1.7.0}
   basis: code
 
 - finalizers: [ray.io/rayjob-finalizer]
@@ -976,7 +1001,6 @@
 - finalizers: [ray.io/rayservice-finalizer]
   kinds: [RayService]
   remover: kuberay-operator
-  namespaces: [kuberay-operator, kuberay-system, ray-system]
   workloads: ["*kuberay-operator*"]
   leases: [ray-operator-leader]
   protects: "that the RayClusters of the RayService are deleted before it"
@@ -985,7 +1009,7 @@
   risk: bookkeeping
   source: https://github.com/ray-project/kuberay/blob/master/ray-operator/controllers/ray/rayservice_controller.go
   symbol: RayServiceFinalizer
-  checked: {date: 2026-12-23, release: v1.7.0}
+  checked: {date: 2026-12-26, release: v1.7.0}
   basis: code
   owned: true
 
@@ -1060,12 +1084,12 @@
 - finalizers: [helm.sdk.operatorframework.io/uninstall-release, uninstall-helm-release]
   remover: Helm-based operator of this kind (Operator SDK)
   protects: "that the Helm release of the object is uninstalled first"
-  stripped: "objects of its Helm release that are cluster-wide or in other namespaces can stay"
+  stripped: "the delete hooks of its chart do not run, and objects of its Helm release that are cluster-wide or in other namespaces can stay"
   right: "the condition ReleaseFailed in its status names the error"
   risk: orphans
   source: https://github.com/operator-framework/operator-sdk/blob/master/internal/helm/controller/reconcile.go
   symbol: uninstallFinalizer
-  checked: {date: 2026-12-23, release: v1.42.3}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [flinkdeployments.flink.apache.org/finalizer]
@@ -1089,15 +1113,15 @@
   remover: flink-kubernetes-operator
   workloads: [flink-kubernetes-operator]
   protects: "that the job is cancelled in its session cluster"
-  stripped: "the job can keep running in its session cluster"
+  stripped: "the job can keep running, and its state can be lost later: no savepoint is taken, even if savepoint-on-deletion is set"
   first: "take a savepoint, if you still need the state of the job"
   right: "check that the JobManager of its session cluster is ready"
-  risk: orphans
+  risk: data
   leaks:
     - {what: Flink job, at: /status/jobStatus/jobId, inside: true}
   source: https://github.com/apache/flink-kubernetes-operator/blob/main/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/operator/reconciler/sessionjob/SessionJobReconciler.java
   symbol: cleanupInternal
-  checked: {date: 2026-12-23, release: release-1.15.0}
+  checked: {date: 2026-12-26, release: release-1.15.0}
   basis: code
 
 - finalizers: [flinkstatesnapshots.flink.apache.org/finalizer]

@@ -51,11 +51,11 @@
   workloads: [longhorn-manager]
   protects: "that the data of an erasure-coded volume is deleted from the disks"
   stripped: "the data stays on the disks and takes up space"
-  right: "check the instance-manager pod on its node"
+  right: "check the instance-manager pod on its node; remove the finalizer of a Shard if its ShardGroup is already deleted"
   risk: external
   source: https://github.com/longhorn/longhorn-manager/blob/master/controller/shard_group_controller.go
   symbol: cleanupShard
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [longhorn.io]
@@ -122,11 +122,11 @@
   namespaces: [longhorn-system]
   workloads: [longhorn-manager]
   protects: "that longhorn-manager deletes its list of the backups, but not the backups"
-  stripped: "without this target, its BackupBackingImages cannot be deleted"
-  risk: orphans
+  stripped: "its BackupBackingImages stay Terminating; if this target is created again, longhorn-manager can delete their backups in the backup store"
+  risk: data
   source: https://github.com/longhorn/longhorn-manager/blob/master/controller/backup_target_controller.go
   symbol: cleanUpAllBackupRelatedResources
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [longhorn.io]
@@ -262,11 +262,11 @@
   workloads: [rook-ceph-operator]
   protects: "that the pool, namespace or subvolume group is deleted in Ceph when no volume is left in it"
   stripped: "the pool, namespace or subvolume group stays in Ceph with its data"
-  right: "check that no volume or snapshot is left in it"
+  right: "check that no volume or snapshot is left in it, and that no CephBlockPoolRadosNamespace names the pool"
   risk: external
   source: https://github.com/rook/rook/blob/master/pkg/operator/ceph/pool/controller.go
   symbol: handleDeletionBlocked
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [cephfilesystem.ceph.rook.io]
@@ -441,13 +441,13 @@
   workloads: [ocs-operator]
   leases: [ab76f4c9.openshift.io]
   protects: "that NooBaa and Ceph are deleted before their StorageCluster"
-  stripped: "its StorageConsumer and its CephCluster can stay in Terminating"
+  stripped: "its CephCluster can stay in Terminating, and the disks of the nodes may not be wiped, even with the cleanup policy delete"
   first: "back up its buckets"
   right: "delete the PersistentVolumeClaims and ObjectBucketClaims that use it when you no longer need their data"
-  risk: orphans
+  risk: external
   source: https://github.com/red-hat-storage/ocs-operator/blob/main/internal/controller/storagecluster/reconcile.go
   symbol: storageClusterFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ocs.openshift.io/storageconsumer-protection]
@@ -457,12 +457,12 @@
   workloads: [ocs-operator]
   leases: [ab76f4c9.openshift.io]
   protects: "that a StorageConsumer exists until its client cluster is offboarded"
-  stripped: "garbage collection deletes the Ceph keys of the client cluster, so its volumes can fail"
+  stripped: "garbage collection deletes the Ceph keys of the client cluster, so its volumes can fail, and can delete its buckets with their data"
   right: "delete the StorageClient on the client cluster when that cluster no longer needs this storage"
-  risk: orphans
+  risk: data
   source: https://github.com/red-hat-storage/ocs-operator/blob/main/internal/controller/storageconsumer/storageconsumer_controller.go
   symbol: reconcileEnabledPhases
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [ocs.openshift.io/internal-component]
@@ -501,12 +501,12 @@
   workloads: [ocs-operator]
   leases: [ab76f4c9.openshift.io]
   protects: "that the peer exists as long as pools are mirrored to it"
-  stripped: "ocs-operator can fail to update the mirroring, because it needs the peer"
+  stripped: "ocs-operator can no longer update the mirroring, so a client that you remove from it can stay mirrored to the other storage cluster"
   right: "delete the MirrorPeer on the hub cluster when you no longer need the mirroring"
-  risk: orphans
+  risk: external
   source: https://github.com/red-hat-storage/ocs-operator/blob/main/internal/controller/mirroring/mirroring_controller.go
   symbol: reconcilePhases
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [noobaa.io/finalizer]
@@ -529,12 +529,12 @@
   namespaces: [openshift-storage, noobaa]
   workloads: [noobaa-operator]
   protects: "that NooBaa stops using the store before it is deleted"
-  stripped: "the store stays configured in NooBaa"
+  stripped: "the store and its credentials stay in NooBaa; with type nsfs, its volume is unmounted, so buckets that use it stop working"
   right: "check which buckets still use it"
   risk: orphans
   source: https://github.com/noobaa/noobaa-operator/blob/master/pkg/namespacestore/reconciler.go
   symbol: ReconcileDeletion
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [noobaa.io/finalizer]
@@ -650,12 +650,12 @@
   workloads: [csi-addons-controller-manager]
   leases: [e8cd140a.openshift.io]
   protects: "that a claim exists as long as its volume is replicated in a group"
-  stripped: "its VolumeGroupReplication can no longer be updated or deleted"
+  stripped: "the volume can stay replicated to the other site, and its VolumeGroupReplication can no longer be updated or deleted"
   right: "when it no longer needs replication, remove the label by which its VolumeGroupReplication selects it"
-  risk: orphans
+  risk: external
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/main/internal/controller/replication.storage/finalizers.go
   symbol: removeFinalizerFromPVC
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [csiaddons.openshift.io/network-fence]
@@ -705,15 +705,15 @@
   kinds: [BucketClaim]
   remover: sidecar of the COSI driver
   protects: "that the bucket is handled as its deletion policy says before the claim is deleted"
-  stripped: "the Bucket stays, and hangs when it is deleted"
+  stripped: "the Bucket stays and hangs when it is deleted, and the access keys of its BucketAccesses can stay valid"
   first: "to keep the data, set spec.deletionPolicy of its Bucket to Retain"
   right: "check the Events of its Bucket"
-  risk: orphans
+  risk: external
   leaks:
     - {what: Bucket, at: /status/bucketName, inside: true}
   source: https://github.com/kubernetes-sigs/container-object-storage-interface/blob/v0.2.2/sidecar/pkg/bucket/bucket_controller.go
   symbol: deleteBucketOp
-  checked: {date: 2026-12-23, release: v0.2.2}
+  checked: {date: 2026-12-26, release: v0.2.2}
   basis: code
 
 - finalizers: [cosi.objectstorage.k8s.io/bucket-protection]
@@ -747,25 +747,25 @@
   remover: sidecar of the COSI driver
   protects: "that the access keys are revoked first"
   stripped: "the access keys can stay valid"
-  right: "if its BucketClaim or Bucket no longer exists, revoke the access keys by hand, then remove the finalizer"
+  right: "if its BucketClaim, Bucket or Secret no longer exists, revoke the access keys by hand, then remove the finalizer"
   risk: external
   source: https://github.com/kubernetes-sigs/container-object-storage-interface/blob/v0.2.2/sidecar/pkg/bucketaccess/bucketaccess_controller.go
   symbol: deleteBucketAccessOp
-  checked: {date: 2026-12-23, release: v0.2.2}
+  checked: {date: 2026-12-26, release: v0.2.2}
   basis: code
 
 - finalizers: [cosi.objectstorage.k8s.io/secret-protection]
   kinds: [Secret]
   remover: sidecar of the COSI driver
   protects: "that the access keys exist as long as their BucketAccess"
-  stripped: "new pods cannot get the access keys"
+  stripped: "new pods cannot get the access keys, and its BucketAccess stays Terminating when it is deleted"
   right: "delete the BucketAccess that names this Secret when pods no longer need the access keys"
   risk: orphans
   used_by:
     - {group: objectstorage.k8s.io, plural: bucketaccesses, at: /spec/credentialsSecretName}
   source: https://github.com/kubernetes-sigs/container-object-storage-interface/blob/v0.2.2/sidecar/pkg/bucketaccess/bucketaccess_controller.go
   symbol: deleteBucketAccessOp
-  checked: {date: 2026-12-23, release: v0.2.2}
+  checked: {date: 2026-12-26, release: v0.2.2}
   basis: code
 
 - finalizers: [objectstorage.k8s.io/protection]
@@ -783,14 +783,14 @@
   kinds: [BucketAccess]
   remover: COSI controller, in releases after v0.2
   protects: "that the access keys are revoked, and their Secrets deleted"
-  stripped: "the access keys can stay valid"
-  right: "check that the sidecar of its driver runs, and check its status.error"
+  stripped: "the access keys can stay valid, and their Secrets can stay Terminating"
+  right: "check its status.error; if there is none, restart the sidecar of its driver"
   risk: external
   leaks:
     - {what: account with access keys, at: /status/accountID}
   source: https://github.com/kubernetes-sigs/container-object-storage-interface/blob/main/controller/pkg/reconciler/bucketaccess.go
   symbol: ProtectionFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [objectstorage.k8s.io/protection]
@@ -825,13 +825,13 @@
   namespaces: [openshift-local-storage]
   workloads: [local-storage-operator]
   leases: ["98d5776d.storage.openshift.io"]
-  protects: "that its PersistentVolumes are deleted first"
-  stripped: "its PersistentVolumes and storage classes stay"
-  right: "delete the PersistentVolumeClaims of its volumes when you no longer need the data"
-  risk: orphans
+  protects: "that its PersistentVolumes are deleted first, and with the policy Delete their disks are wiped"
+  stripped: "its PersistentVolumes and storage classes stay, and their disks are no longer wiped, so the data stays on the nodes"
+  right: "delete the PersistentVolumeClaims of its volumes when you no longer need the data; with the policy Retain, also the PersistentVolumes"
+  risk: external
   source: https://github.com/openshift/local-storage-operator/blob/main/pkg/controllers/localvolume/localvolume_controller.go
   symbol: cleanupLocalVolumeDeployment
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [lvmcluster.topolvm.io]
@@ -839,14 +839,13 @@
   remover: lvms-operator
   namespaces: [openshift-lvm-storage, openshift-storage]
   workloads: [lvms-operator]
-  leases: ["1136b8a6.topolvm.io"]
   protects: "that no claim uses its storage classes, and that its volume groups are removed from the disks"
   stripped: "garbage collection deletes vg-manager: new pods cannot mount their volumes, and the volume groups can stay on the disks"
-  right: "delete the PersistentVolumeClaims of its storage classes when you no longer need the data"
+  right: "delete the PersistentVolumeClaims of its storage classes when you no longer need the data; with the policy Retain, also their volumes"
   risk: external
   source: https://github.com/openshift/lvm-operator/blob/main/internal/controllers/lvmcluster/controller.go
   symbol: processDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: ["cleanup.vgmanager.node.topolvm.io/*"]
@@ -856,11 +855,11 @@
   workloads: [vg-manager]
   protects: "that the volume group is removed from the disks of this node"
   stripped: "the volume group stays on the disks, and vg-manager can destroy its data if the object is created again"
-  right: "delete the PersistentVolumeClaims of the volume group when you no longer need the data"
+  right: "delete its PersistentVolumeClaims when you no longer need the data; with the policy Retain, also their logical volumes on the node"
   risk: data
   source: https://github.com/openshift/lvm-operator/blob/main/internal/controllers/vgmanager/controller.go
   symbol: processDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [lvm.openshift.io/lvmvolumegroup]
@@ -868,14 +867,13 @@
   remover: lvms-operator
   namespaces: [openshift-lvm-storage, openshift-storage]
   workloads: [lvms-operator]
-  leases: ["1136b8a6.topolvm.io"]
   protects: "that releases before 4.15 remove the volume group from the nodes"
   stripped: "before release 4.15, the volume group can stay on the disks of the nodes"
   right: "in release 4.15 or later, remove the finalizer if the LVMCluster is Terminating, too"
   risk: external
   source: https://github.com/openshift/lvm-operator/blob/main/internal/controllers/lvmcluster/resource/lvm_volumegroup.go
   symbol: legacyVGFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [delete-protection.lvm.openshift.io]
@@ -883,14 +881,13 @@
   remover: lvms-operator
   namespaces: [openshift-lvm-storage, openshift-storage]
   workloads: [lvms-operator]
-  leases: ["1136b8a6.topolvm.io"]
   protects: "that the status of a node exists as long as its LVMCluster and the node"
-  stripped: "if the LVMCluster is Terminating, too, its LVMVolumeGroups can hang"
+  stripped: "if the LVMCluster is Terminating, too, its LVMVolumeGroups can hang, and their volume groups stay on the disks of this node"
   right: "if neither the LVMCluster nor the node is deleted, remove the finalizer: lvms-operator then creates the object again"
-  risk: orphans
+  risk: external
   source: https://github.com/openshift/lvm-operator/blob/main/internal/controllers/lvmcluster/resource/lvm_volumegroupnodestatus.go
   symbol: deleteNodeStatus
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [topolvm.io/logicalvolume, topolvm.cybozu.com/logicalvolume]
@@ -996,13 +993,13 @@
   namespaces: [piraeus-datastore]
   workloads: ["*piraeus*-controller-manager"]
   leases: [piraeus-operator]
-  protects: "that the replicas on the node can move to other nodes first"
+  protects: "that the replicas on the node can move to other nodes first; in newer releases only if spec.deletionPolicy is Evacuate"
   stripped: "volumes whose only replica is on this node can lose their data"
-  right: "check its condition EvacuationCompleted"
+  right: "check its condition SatelliteDeleted, or EvacuationCompleted in older releases"
   risk: data
   source: https://github.com/piraeusdatastore/piraeus-operator/blob/v2/internal/controller/linstorsatellite_controller.go
   symbol: deleteSatellite
-  checked: {date: 2026-12-23, release: v2.6.0}
+  checked: {date: 2026-12-26, release: v2}
   basis: code
 
 - finalizers: [trident.netapp.io]
@@ -1011,12 +1008,12 @@
   namespaces: [trident]
   workloads: [trident-controller]
   protects: "that Trident knows the storage system as long as it has volumes there"
-  stripped: "volumes that you delete later can stay on the storage system"
+  stripped: "after trident-controller restarts, its volumes can no longer be attached; volumes that you delete later can stay on the storage system"
   right: "leave it Terminating until its volumes are deleted, then restart trident-controller"
   risk: external
   source: https://github.com/NetApp/trident/blob/master/persistent_store/crdv1.go
   symbol: removeBackendFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [trident.netapp.io]
@@ -1165,12 +1162,12 @@
   workloads: [vsphere-csi-controller]
   leases: [vsphere-syncer]
   protects: "that the disks are detached from the virtual machine first"
-  stripped: "the disks can stay attached to the virtual machine, so that they cannot be deleted"
+  stripped: "the disks can stay attached to the virtual machine, so that they cannot be deleted in vCenter"
   right: "check that vsphere-csi-controller can reach vCenter"
-  risk: orphans
+  risk: external
   source: https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/master/pkg/syncer/cnsoperator/controller/cnsnodevmattachment/cnsnodevmattachment_controller.go
   symbol: removeFinalizerFromCRDInstance
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [cns.vmware.com]
@@ -1235,16 +1232,18 @@
 
 - finalizers: [cns.vmware.com/pvc-delete-protection, cns.vmware.com/volumesnapshot-protection]
   kinds: [PersistentVolumeClaim, VolumeSnapshot]
-  remover: vSphere CSI driver of the guest cluster
-  part_of: outside
+  remover: vSphere syncer (vsphere-csi-controller)
+  namespaces: [vmware-system-csi]
+  workloads: [vsphere-csi-controller]
+  leases: [vsphere-syncer]
   protects: "that a volume or snapshot is not deleted while its guest cluster needs it"
   stripped: "the volume or snapshot can be deleted with its data, even if the guest cluster still needs it"
   first: "back up the data that you still need"
-  right: "when nothing in the guest cluster needs it, delete its claim or VolumeSnapshot there"
+  right: "if its guest cluster still runs and no longer needs it, delete its claim or VolumeSnapshot there"
   risk: data
-  source: https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/master/pkg/csi/service/wcpguest/controller.go
-  symbol: CNSVolumeFinalizer
-  checked: {date: 2026-12-23, release: master}
+  source: https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/master/pkg/syncer/fullsync.go
+  symbol: RemoveCNSFinalizerFromPVCIfTKGClusterDeleted
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [cns.vmware.com/register-volume]
@@ -1254,11 +1253,11 @@
   workloads: [vsphere-csi-controller]
   leases: [vsphere-syncer]
   protects: "that the unused PersistentVolume of an unfinished registration is deleted"
-  stripped: "an unused PersistentVolume can stay"
+  stripped: "an unused PersistentVolume with the reclaim policy Delete can stay, and vCenter still lists its disk as a container volume"
   risk: orphans
   source: https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/master/pkg/syncer/cnsoperator/controller/cnsregistervolume/cnsregistervolume_controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [cns.vmware.com/unregister-volume]
@@ -1267,13 +1266,13 @@
   namespaces: [vmware-system-csi]
   workloads: [vsphere-csi-controller]
   leases: [vsphere-syncer]
-  protects: "that the volume is removed from vCenter's list of container volumes, unless it is in use"
+  protects: "that an unused volume is removed from vCenter's list of container volumes, and its claim and PersistentVolume are deleted"
   stripped: "the claim of the volume can hang in Terminating"
   right: "check status.error"
   risk: orphans
   source: https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/master/pkg/syncer/cnsoperator/controller/cnsunregistervolume/controller.go
   symbol: reconcileDelete
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [cns.vmware.com/unregister-protection]
@@ -1400,19 +1399,34 @@
   checked: {date: 2026-12-23, release: master}
   basis: code
 
-- finalizers: [alluxio-runtime-controller-finalizer, cache-runtime-controller-finalizer, efc-runtime-controller-finalizer, jindo-runtime-controller-finalizer, juicefs-runtime-controller-finalizer, thin-runtime-controller-finalizer, vineyard-runtime-controller-finalizer]
-  kinds: [AlluxioRuntime, CacheRuntime, EFCRuntime, JindoRuntime, JuiceFSRuntime, ThinRuntime, VineyardRuntime]
+- finalizers: [alluxio-runtime-controller-finalizer, efc-runtime-controller-finalizer, jindo-runtime-controller-finalizer, juicefs-runtime-controller-finalizer]
+  kinds: [AlluxioRuntime, EFCRuntime, JindoRuntime, JuiceFSRuntime]
   remover: Fluid controller of that runtime
   namespaces: [fluid-system]
   workloads: ["*runtime-controller"]
   leases: ["*.data.fluid.io"]
   protects: "that its PersistentVolumeClaim and its PersistentVolume are deleted first"
-  stripped: "its PersistentVolumeClaim and its PersistentVolume stay"
+  stripped: "pods can lose access to their files; its claim and its PersistentVolume stay, and a hostPath cache stays on the disks of the nodes"
+  right: "stop the workloads whose pods use its volume"
+  risk: external
+  source: https://github.com/fluid-cloudnative/fluid/blob/master/pkg/controllers/runtime_controller.go
+  symbol: ReconcileRuntimeDeletion
+  checked: {date: 2026-12-26, release: master}
+  basis: code
+
+- finalizers: [cache-runtime-controller-finalizer, thin-runtime-controller-finalizer, vineyard-runtime-controller-finalizer]
+  kinds: [CacheRuntime, ThinRuntime, VineyardRuntime]
+  remover: Fluid controller of that runtime
+  namespaces: [fluid-system]
+  workloads: ["*runtime-controller"]
+  leases: ["*.data.fluid.io"]
+  protects: "that its PersistentVolumeClaim and its PersistentVolume are deleted first"
+  stripped: "pods can lose access to their files; its PersistentVolumeClaim and its PersistentVolume stay"
   right: "stop the workloads whose pods use its volume"
   risk: orphans
   source: https://github.com/fluid-cloudnative/fluid/blob/master/pkg/controllers/runtime_controller.go
   symbol: ReconcileRuntimeDeletion
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [fluid-databackup-controller-finalizer, fluid-dataload-controller-finalizer, fluid-datamigrate-controller-finalizer, fluid-dataprocess-controller-finalizer]
@@ -1475,19 +1489,32 @@
   basis: code
 
 - finalizers: [velero.io/pod-volume-finalizer]
-  kinds: [PodVolumeBackup, PodVolumeRestore]
+  kinds: [PodVolumeBackup]
   remover: node-agent of velero
   namespaces: [velero, openshift-adp]
   workloads: [node-agent]
-  protects: "that a running volume backup or restore is cancelled, and its pods are deleted"
-  stripped: "nothing is lost: garbage collection deletes the pods anyway"
+  protects: "that a running volume backup is cancelled, and its pods are deleted"
+  stripped: "a running Backup keeps waiting for it, by default for four hours or more, and can block later backups"
   right: "wait up to an hour: node-agent then cancels a transfer that hangs"
-  risk: bookkeeping
+  risk: orphans
   source: https://github.com/velero-io/velero/blob/main/pkg/controller/pod_volume_backup_controller.go
   symbol: PodVolumeFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
-  owned: true
+
+- finalizers: [velero.io/pod-volume-finalizer]
+  kinds: [PodVolumeRestore]
+  remover: node-agent of velero
+  namespaces: [velero, openshift-adp]
+  workloads: [node-agent]
+  protects: "that a running volume restore is cancelled, and its pod and any cache volume are deleted"
+  stripped: "its cache volume can stay, if cachePVC is configured and the reclaim policy is Retain"
+  right: "wait up to an hour: node-agent then cancels a transfer that hangs"
+  risk: external
+  source: https://github.com/velero-io/velero/blob/main/pkg/controller/pod_volume_restore_controller.go
+  symbol: PodVolumeFinalizer
+  checked: {date: 2026-12-26, release: main}
+  basis: code
 
 - finalizers: [velero.io/volume-snapshot-content-protect-finalizer]
   kinds: [VolumeSnapshotContent]
@@ -1544,12 +1571,12 @@
   workloads: [virt-controller]
   leases: [virt-controller]
   protects: "that the VirtualMachine records how its instance ended"
-  stripped: "the VirtualMachine may not record how its instance ended"
+  stripped: "the VirtualMachine may not record how its instance ended; during a volume migration, it can restart on partly copied disks and damage their data"
   right: "check that virt-handler runs on the node of the instance"
-  risk: bookkeeping
+  risk: data
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-controller/watch/vm/vm.go
   symbol: removeVMIFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [kubevirt.io/migrationJobFinalize]
@@ -1618,13 +1645,13 @@
   workloads: [virt-controller]
   leases: [virt-controller]
   protects: "that the virtual machine is unlocked, and the content of the snapshot is deleted if its deletion policy says so"
-  stripped: "the VirtualMachineSnapshotContent stays, with its snapshots in the storage system"
+  stripped: "the VirtualMachineSnapshotContent stays, with its snapshots in the storage system; after an unfinished snapshot, the VirtualMachine can stay locked"
   risk: external
   leaks:
     - {what: VirtualMachineSnapshotContent, at: /status/virtualMachineSnapshotContentName, inside: true}
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/storage/snapshot/snapshot.go
   symbol: updateVMSnapshot
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [snapshot.kubevirt.io/vmsnapshotcontent-protection]
@@ -1693,11 +1720,11 @@
   leases: [virt-controller]
   protects: "that the disks of a deleted virtual machine stay, if its pool preserves them"
   stripped: "disks that its pool should preserve (statePreservation) are deleted with the virtual machine"
-  right: "check whether its VirtualMachinePool is paused"
+  right: "check whether its VirtualMachinePool is paused; remove the finalizer if the pool is already deleted, or its scaleInStrategy is unmanaged"
   risk: data
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/virt-controller/watch/pool/pool.go
   symbol: statePreservationCleanupforVM
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [backup.kubevirt.io/vmbackup-protection]
@@ -1707,12 +1734,12 @@
   workloads: [virt-controller]
   leases: [virt-controller]
   protects: "that a running backup of a virtual machine ends, and its target volume is detached"
-  stripped: "if the backup did not end, its target volume can stay attached to the virtual machine"
+  stripped: "if the backup did not end, the next backup can be reported as complete without any data, and later incremental backups can miss changes"
   right: "if spec.source names a VirtualMachineBackupTracker, check that it exists"
-  risk: orphans
+  risk: data
   source: https://github.com/kubevirt/kubevirt/blob/main/pkg/storage/cbt/backup.go
   symbol: removeBackupFinalizer
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [operator.cdi.kubevirt.io]
@@ -1721,12 +1748,12 @@
   namespaces: [cdi, openshift-cnv, harvester-system]
   workloads: [cdi-operator]
   protects: "that the pods and Services of running imports, uploads and clones are deleted"
-  stripped: "the pods of running clones can stay"
+  stripped: "the pods of running clones can stay; as after a normal deletion, garbage collection deletes all DataVolumes with their claims"
   first: "set the reclaim policy of the PersistentVolumes of all DataVolumes to Retain"
   risk: orphans
   source: https://github.com/kubevirt/containerized-data-importer/blob/main/vendor/kubevirt.io/controller-lifecycle-operator-sdk/pkg/sdk/reconciler/reconciler.go
   symbol: ReconcileDelete
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cdi.kubevirt.io/clonePopulator]
@@ -1735,11 +1762,11 @@
   namespaces: [cdi, openshift-cnv, harvester-system]
   workloads: [cdi-deployment]
   protects: "that the temporary snapshots and claims of a clone are deleted"
-  stripped: "temporary snapshots and claims of the clone can stay in the namespace of the source"
-  risk: orphans
+  stripped: "temporary VolumeSnapshots and claims of the clone can stay in the namespace of the source, with their snapshots and disks in the storage system"
+  risk: external
   source: https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/populators/clone-populator.go
   symbol: reconcileDone
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [cdi.kubevirt.io/cloneSource]
@@ -1792,11 +1819,11 @@
   namespaces: [cdi, openshift-cnv, harvester-system]
   workloads: [cdi-deployment]
   protects: "that a running transfer of a claim or DataVolume ends"
-  stripped: "an unfinished transfer can leave a volume without its claim or DataVolume"
-  risk: orphans
+  stripped: "an unfinished transfer can leave a volume without its claim or DataVolume; its disk stays, because CDI has set the reclaim policy to Retain"
+  risk: external
   source: https://github.com/kubevirt/containerized-data-importer/blob/main/pkg/controller/transfer/controller.go
   symbol: reconcileCleanup
-  checked: {date: 2026-12-23, release: main}
+  checked: {date: 2026-12-26, release: main}
   basis: code
 
 - finalizers: [harvesterhci.io/VMController.UnsetOwnerOfPVCs, wrangler.cattle.io/VMController.UnsetOwnerOfPVCs]
@@ -1805,11 +1832,11 @@
   namespaces: [harvester-system]
   workloads: [harvester]
   protects: "that older releases of Harvester release the volumes of a deleted virtual machine"
-  stripped: "nothing is lost: harvester only removes this finalizer"
-  risk: bookkeeping
+  stripped: "with Harvester 1.3 and older, the volumes that were selected for deletion stay; newer releases only remove this finalizer"
+  risk: orphans
   source: https://github.com/harvester/harvester/blob/master/pkg/controller/master/virtualmachine/vm_controller.go
   symbol: removeDeprecatedFinalizer
-  checked: {date: 2026-12-23, release: master}
+  checked: {date: 2026-12-26, release: master}
   basis: code
 
 - finalizers: [wrangler.cattle.io/VMIController.UnsetOwnerOfPVCs]
