@@ -117,9 +117,10 @@ impl Step {
                 .fold(start, |text, (rule, to)| rule.replace_all(&text, *to).into_owned())
         };
         // Whether these lines appear depends on how fast the servers are.
-        let passing =
-            Regex::new("has not started yet|^deployment.apps .*: waiting for |(blocks|has blocked) the eviction of")
-                .unwrap();
+        let passing = Regex::new(
+            "^still to be deleted by |^deployment.apps .*: waiting for |(blocks|has blocked) the eviction of",
+        )
+        .unwrap();
         let mut lines: Vec<String> = self.printed.lines().map(lasting).collect();
         lines.retain(|line| !line.is_empty() && !passing.is_match(line));
         if let [_, between @ .., _] = &mut lines[..] {

@@ -62,7 +62,7 @@ fn c02_uncordons_for_real() {
     node/c02-a cordoned
     node/c02-a uncordoned
     --- stderr
-    Warning: budget c02/web-0 (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (c02/web-0-HASH)
+    Warning: budget c02/web-0 (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (c02/web-0-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
     c02-a: not drained in TIME; 0 pods gone; 1 pod remaining
     NODE   REMAINING POD   STATE   REASON
@@ -164,7 +164,7 @@ fn c07_node_that_is_deleted_meanwhile() {
     assert_run!(ran, @r#"
     node/c07-a cordoned
     --- stderr
-    Warning: budget c07/web-0 (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (c07/web-0-HASH)
+    Warning: budget c07/web-0 (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (c07/web-0-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
     error: unable to drain node "c07-a": the Node object was deleted
     c07-a: not drained in TIME; 0 pods gone; 1 pod remaining

@@ -77,7 +77,7 @@ fn questions_about_a_machine_that_may_be_off() {
     let said = typed(&kit::command(dead.ns.cluster(), &[&dead.node]), "yes\n");
     assert_text!(said, @r#"
     Warning: node/asks-off-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine
-    is powered off, evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint;
+    is powered off, evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint;
     disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet asks-off/gone no longer exists (asks-off/stuck)
       hint: evacuate saves it first, and then shows how to restore it

@@ -163,7 +163,7 @@ fn rights_over_a_dead_node() {
     node/rbac-dead-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     rbac-dead   stuck   force   30s   not replaced: its ReplicaSet no longer exists
-    Warning: node/rbac-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/rbac-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet rbac-dead/gone no longer exists (rbac-dead/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     --- exit Some(0)
@@ -180,7 +180,7 @@ fn rights_over_a_dead_node() {
     node/rbac-dead-a untainted
     node/rbac-dead-a drained
     --- stderr
-    Warning: node/rbac-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/rbac-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet rbac-dead/gone no longer exists (rbac-dead/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     rbac-dead-a: drained in TIME; 1 pod gone: 1 without a replacement

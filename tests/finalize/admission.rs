@@ -47,8 +47,9 @@ fn s05_a_dead_webhook_that_is_asked_about_deletions() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of configmap s05/a, configmap s05/kube-root-ca.crt
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook deny.example.com in namespace s05 until the run ends, only for you and the controllers that delete objects
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook deny.example.com in namespace s05 until the run ends, only for you and the controllers that delete objects
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
@@ -59,8 +60,9 @@ fn s05_a_dead_webhook_that_is_asked_about_deletions() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of configmap s05/a, configmap s05/kube-root-ca.crt
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook deny.example.com in namespace s05 until the run ends, only for you and the controllers that delete objects
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook deny.example.com in namespace s05 until the run ends, only for you and the controllers that delete objects
     --- stderr
     error: namespace/s05 is still held; nothing was changed
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
@@ -87,8 +89,9 @@ fn s06_the_status_is_another_way() {
         aws-load-balancer-controller: dead (no workload in this cluster is named *aws-load-balancer-controller* (usually in kube-system))
         the finalizer ensures that the ALB and its target groups are deleted before the Ingress
         webhook deny.example.com does not respond (Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found); no other webhook or policy reviews this object, so the finalizer can be removed through the subresource status
-        by hand     start the controller; if the finalizer stays: check the log of the controller for missing IAM permissions and for deletion_protection; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the ALB stays and is billed
+        possible steps:
+          by hand     start the controller; if the finalizer stays: check the log of the controller for missing IAM permissions and for deletion_protection; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the ALB stays and is billed
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -96,7 +99,7 @@ fn s06_the_status_is_another_way() {
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/s06 is deleted
     --- stderr
-    strip: ingress.networking.k8s.io s06/web: remove ingress.k8s.aws/resources
+    taking step strip: ingress.networking.k8s.io s06/web: remove ingress.k8s.aws/resources
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -131,8 +134,9 @@ fn s40_a_dead_webhook_that_is_asked_about_everything() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of namespace/s40
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook deny.example.com in namespace s40 until the run ends, only for you and the controllers that delete objects
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook deny.example.com in namespace s40 until the run ends, only for you and the controllers that delete objects
     error: the deletion of namespace/s40 was not requested; nothing was changed
       hint: 'kubectl finalize preflight ns s40' shows the causes that would hold it
     --- exit Some(3)
@@ -184,9 +188,10 @@ fn s50_a_dead_webhook_for_some_objects_only() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of configmap s50/b
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook deny.example.com in namespace s50 until the run ends, only for you and the controllers that delete objects
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook deny.example.com in namespace s50 until the run ends, only for you and the controllers that delete objects
+    still to be deleted by the namespace controller: SOME objects
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
@@ -214,7 +219,8 @@ fn s51_a_policy_that_keeps_the_namespace() {
         ValidatingAdmissionPolicy s51-keep (binding s51-binding): alive (it responds: the denial is intentional)
         its message: kept
         blocks the deletion of namespace/s51
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- exit Some(0)
     ");
     assert_run!(scene.finalize(&["--force-up-to=finalize"]).expect(3), @"
@@ -224,7 +230,8 @@ fn s51_a_policy_that_keeps_the_namespace() {
         ValidatingAdmissionPolicy s51-keep (binding s51-binding): alive (it responds: the denial is intentional)
         its message: kept
         blocks the deletion of namespace/s51
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     error: the deletion of namespace/s51 was not requested; nothing was changed
       hint: 'kubectl finalize preflight ns s51' shows the causes that would hold it
     --- exit Some(3)

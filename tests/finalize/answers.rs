@@ -62,7 +62,8 @@ fn a_webhook_that_says_no_is_kept() {
         webhook guard.example.com: alive (it responds: the denial is intentional)
         its message: Bewahrt wird, was wir brauchen
         blocks the deletion of configmap denied/kube-root-ca.crt, configmap denied/wanted
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- stderr
     error: namespace/denied is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -100,7 +101,8 @@ fn a_webhook_that_says_no_in_the_words_of_the_server() {
         webhook guard.example.com: alive (it responds: the denial is intentional)
         its message: upstream: failed calling webhook "guard.example.com": it is down
         blocks the deletion of configmap worded/kube-root-ca.crt, configmap worded/wanted
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
     --- stderr
     error: namespace/worded is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -148,8 +150,9 @@ fn a_conversion_webhook_that_says_no() {
     * the conversion webhook of bills.refused.example.com returns an error
         conversion webhook for refused.example.com/v1, Kind=Kindbills failed: bill b has no price, refusing to convert
         blocks the deletion of namespace/refused
-        by hand     repair the conversion webhook
-        narrow      delete bill.refused.example.com b through version v1, which needs no conversion
+        possible steps:
+          by hand     repair the conversion webhook
+          narrow      delete bill.refused.example.com b through version v1, which needs no conversion
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");

@@ -64,9 +64,10 @@ fn s02_a_dead_api_holds_every_namespace() {
         stale GroupVersion discovery; Error from server (ServiceUnavailable): the server is currently unable to handle the request
         Available is False: service/gone in "kube-system" is not present (ServiceNotFound)
         blocks the deletion of namespace/s02
-        by hand     restore service kube-system/gone and its pods
-        by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
-        finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
+        possible steps:
+          by hand     restore service kube-system/gone and its pods
+          by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
+          finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=custom.example.io: this can leave objects behind
     --- exit Some(0)
@@ -86,9 +87,10 @@ fn s02_a_dead_api_holds_every_namespace() {
         stale GroupVersion discovery; Error from server (ServiceUnavailable): the server is currently unable to handle the request
         Available is False: service/gone in "kube-system" is not present (ServiceNotFound)
         blocks the deletion of namespace/s02
-        by hand     restore service kube-system/gone and its pods
-        by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
-        finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
+        possible steps:
+          by hand     restore service kube-system/gone and its pods
+          by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
+          finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
     --- stderr
     error: namespace/s02 is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
@@ -134,8 +136,9 @@ fn s32_what_answers_is_in_the_namespace_itself() {
         Available is False: service/gone in "s32" is not present (ServiceNotFound)
         its Service is in the namespace that is being deleted
         blocks the deletion of namespace/s32
-        by hand     restore service s32/gone and its pods
-        neutralise  delete APIService v1beta1.inside.example.io, because its backend is deleted with the namespace
+        possible steps:
+          by hand     restore service s32/gone and its pods
+          neutralise  delete APIService v1beta1.inside.example.io, because its backend is deleted with the namespace
     --- stderr
     --- exit Some(1)
     "#);
@@ -150,9 +153,10 @@ fn s32_what_answers_is_in_the_namespace_itself() {
         Available is False: service/gone in "s32" is not present (ServiceNotFound)
         its Service is in the namespace that is being deleted
         blocks the deletion of namespace/s32
-        by hand     restore service s32/gone and its pods
-        neutralise  delete APIService v1beta1.inside.example.io, because its backend is deleted with the namespace
-        finalize    [can leave objects behind] remove the namespace although its inside.example.io cannot be listed; any that exist stay in etcd (--leave-behind=inside.example.io)
+        possible steps:
+          by hand     restore service s32/gone and its pods
+          neutralise  delete APIService v1beta1.inside.example.io, because its backend is deleted with the namespace
+          finalize    [can leave objects behind] remove the namespace although its inside.example.io cannot be listed; any that exist stay in etcd (--leave-behind=inside.example.io)
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);

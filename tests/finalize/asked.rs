@@ -107,7 +107,7 @@ fn a_no_ends_the_run() {
     assert_steps!(typed(&scene, &["cm/a", "-n", "asked"], &["y"]).expect(0), @"
     --- stderr
     strip: configmap asked/a: remove example.com/cleanup. Do you want to continue? (y/N): y
-    strip: configmap asked/a: remove example.com/cleanup
+    taking step strip: configmap asked/a: remove example.com/cleanup
     configmap asked/a is deleted
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -123,7 +123,7 @@ fn a_no_after_a_yes_is_incomplete() {
     assert_steps!(typed(&scene, &place, &["y", "n"]).expect(4), @"
     --- stderr
     strip: configmap asked-twice/a: remove example.com/one. Do you want to continue? (y/N): y
-    strip: configmap asked-twice/a: remove example.com/one
+    taking step strip: configmap asked-twice/a: remove example.com/one
     strip: configmap asked-twice/a: remove example.com/two. Do you want to continue? (y/N): n
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -147,16 +147,16 @@ fn one_question_for_many_changes() {
     assert_steps!(typed(&scene, &["ns", "asked-many"], &["y"]).expect(0), @"
     --- stderr
     strip: configmap asked-many/c00: remove example.com/cleanup; configmap asked-many/c01: remove example.com/cleanup; configmap asked-many/c02: remove example.com/cleanup; and 9 more. Do you want to continue? (y/N): y
-    strip: configmap asked-many/c00: remove example.com/cleanup
-    strip: configmap asked-many/c01: remove example.com/cleanup
-    strip: configmap asked-many/c02: remove example.com/cleanup
-    strip: configmap asked-many/c03: remove example.com/cleanup
-    strip: configmap asked-many/c04: remove example.com/cleanup
-    strip: configmap asked-many/c05: remove example.com/cleanup
-    strip: configmap asked-many/c06: remove example.com/cleanup
-    strip: configmap asked-many/c07: remove example.com/cleanup
-    strip: configmap asked-many/c08: remove example.com/cleanup
-    strip: configmap asked-many/c09: remove example.com/cleanup
+    taking step strip: configmap asked-many/c00: remove example.com/cleanup
+    taking step strip: configmap asked-many/c01: remove example.com/cleanup
+    taking step strip: configmap asked-many/c02: remove example.com/cleanup
+    taking step strip: configmap asked-many/c03: remove example.com/cleanup
+    taking step strip: configmap asked-many/c04: remove example.com/cleanup
+    taking step strip: configmap asked-many/c05: remove example.com/cleanup
+    taking step strip: configmap asked-many/c06: remove example.com/cleanup
+    taking step strip: configmap asked-many/c07: remove example.com/cleanup
+    taking step strip: configmap asked-many/c08: remove example.com/cleanup
+    taking step strip: configmap asked-many/c09: remove example.com/cleanup
     ... and 2 more
     namespace/asked-many is deleted
     changed objects are saved in SAVED

@@ -33,18 +33,21 @@ fn three_causes_at_once() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * service three/lb waits for service controller in cloud-controller-manager to remove its finalizer service.kubernetes.io/load-balancer-cleanup
         service controller in cloud-controller-manager: state unknown (Lease kube-system/cloud-controller-manager does not exist)
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
-        by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed
+        possible steps:
+          by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed
     * webhook three.example.com of validatingwebhookconfiguration/three does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of secret three/guarded
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
@@ -52,9 +55,9 @@ fn three_causes_at_once() {
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/three is deleted
     --- stderr
-    neutralise: bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
-    strip: configmap three/held: remove example.com/cleanup
-    strip: service three/lb: remove service.kubernetes.io/load-balancer-cleanup
+    taking step neutralise: bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
+    taking step strip: configmap three/held: remove example.com/cleanup
+    taking step strip: service three/lb: remove service.kubernetes.io/load-balancer-cleanup
     validatingwebhookconfiguration.admissionregistration.k8s.io/three restored
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -90,7 +93,8 @@ fn five_thousand_objects() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");

@@ -23,8 +23,9 @@ fn s10_a_load_balancer_without_a_cloud() {
     * service s10/lb waits for service controller in cloud-controller-manager to remove its finalizer service.kubernetes.io/load-balancer-cleanup
         service controller in cloud-controller-manager: state unknown (Lease kube-system/cloud-controller-manager does not exist)
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
-        by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed; check afterwards, outside of the cluster: load balancer a1b2c3.elb.example.com
+        possible steps:
+          by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed; check afterwards, outside of the cluster: load balancer a1b2c3.elb.example.com
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -32,7 +33,7 @@ fn s10_a_load_balancer_without_a_cloud() {
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/s10 is deleted
     --- stderr
-    strip: service s10/lb: remove service.kubernetes.io/load-balancer-cleanup
+    taking step strip: service s10/lb: remove service.kubernetes.io/load-balancer-cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     Warning: service s10/lb leaves resources outside of the cluster, and no controller removes them: load balancer a1b2c3.elb.example.com
@@ -63,8 +64,9 @@ fn s11_an_attachment_whose_driver_is_gone() {
     * volumeattachment.storage.k8s.io/s11 waits for csi-attacher sidecar of the CSI driver to remove its finalizer external-attacher/ebs-csi-aws-com
         csi-attacher sidecar of the CSI driver: dead (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller)
         the finalizer ensures that the disk is detached from the node before the VolumeAttachment is deleted
-        by hand     before the controller runs: check that the node no longer writes to the disk; start the controller; if the finalizer stays: its status.detachError names the cause; if the controller no longer exists: save the data that you still need, then remove the finalizer
-        strip       [loses data] remove this finalizer; the disk can stay attached to the old node while a second node writes to it
+        possible steps:
+          by hand     before the controller runs: check that the node no longer writes to the disk; start the controller; if the finalizer stays: its status.detachError names the cause; if the controller no longer exists: save the data that you still need, then remove the finalizer
+          strip       [loses data] remove this finalizer; the disk can stay attached to the old node while a second node writes to it
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this loses data
     --- exit Some(0)
@@ -76,8 +78,9 @@ fn s11_an_attachment_whose_driver_is_gone() {
     * persistentvolume/s11 waits for csi-attacher sidecar of the CSI driver to remove its finalizer external-attacher/ebs-csi-aws-com
         csi-attacher sidecar of the CSI driver: dead (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller)
         the finalizer ensures that the PersistentVolume exists while a VolumeAttachment needs it to detach the disk
-        by hand     start the controller; if the finalizer stays: wait until no pod uses the volume, and check status.detachError of its VolumeAttachment; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume
+        possible steps:
+          by hand     start the controller; if the finalizer stays: wait until no pod uses the volume, and check status.detachError of its VolumeAttachment; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -98,8 +101,9 @@ fn a_controller_that_runs_outside_of_the_cluster() {
     * ingress.networking.k8s.io outside/web waits for GKE ingress controller, run by Google to remove its finalizer networking.gke.io/ingress-finalizer
         GKE ingress controller, run by Google: state unknown (it runs outside of the cluster)
         the finalizer ensures that the load balancer in Google Cloud is deleted before the Ingress
-        by hand     check that the controller runs; if the finalizer stays: read the error in the GarbageCollection events of the Ingress; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer in Google Cloud can stay and be billed
+        possible steps:
+          by hand     check that the controller runs; if the finalizer stays: read the error in the GarbageCollection events of the Ingress; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer in Google Cloud can stay and be billed
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -129,8 +133,9 @@ fn s17_nobody_works_on_the_deletion() {
     namespace/s17 has been Terminating for TIME: 1 cause holds it
     * kube-controller-manager is not running, so nothing deletes the content of the namespace
         kube-controller-manager: dead (Lease kube-system/kube-controller-manager was last renewed TIME ago)
-        by hand     start kube-controller-manager: check its static pod or service on the control plane nodes
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     start kube-controller-manager: check its static pod or service on the control plane nodes
+    still to be deleted by the namespace controller: SOME objects
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -157,8 +162,9 @@ fn s21_a_node_whose_autoscaler_is_gone() {
         karpenter: dead (no workload in this cluster is named *karpenter* (usually in kube-system, karpenter))
         the finalizer ensures that the node is drained and its machine is terminated before the object is deleted
         Event from node-controller TIME ago: RegisteredNode: Node s21 event: Registered Node s21 in Controller
-        by hand     start the controller; if the finalizer stays: check which pods block its drain; EKS and AKS can run karpenter outside of the cluster; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the machine can keep running and be billed until its NodeClaim is deleted
+        possible steps:
+          by hand     start the controller; if the finalizer stays: check which pods block its drain; EKS and AKS can run karpenter outside of the cluster; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the machine can keep running and be billed until its NodeClaim is deleted
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -191,9 +197,10 @@ fn s35_a_dependent_outside_of_the_namespace() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: namespace/s35 is deleted in the foreground and waits for storageclass.storage.k8s.io/s35
-    the deletion of SOME objects has not started yet
+    still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");

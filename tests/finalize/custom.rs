@@ -48,16 +48,17 @@ fn s07_a_conversion_webhook_that_is_gone() {
     * the conversion webhook of gizmos.s07.example.com does not respond
         conversion webhook for s07.example.com/v1, Kind=Kindgizmos failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of namespace/s07
-        by hand     repair the conversion webhook
-        narrow      delete gizmo.s07.example.com g through version v1, which needs no conversion
-        neutralise  [loses data] set the conversion strategy of gizmos.s07.example.com to None until the run ends; until then, all clients read and write its objects without conversion
+        possible steps:
+          by hand     repair the conversion webhook
+          narrow      delete gizmo.s07.example.com g through version v1, which needs no conversion
+          neutralise  [loses data] set the conversion strategy of gizmos.s07.example.com to None until the run ends; until then, all clients read and write its objects without conversion
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     "#);
     assert_steps!(scene.mended(&["--force-up-to=narrow"]), @"
     namespace/s07 is deleted
     --- stderr
-    narrow: delete gizmo.s07.example.com g through version v1, which needs no conversion
+    taking step narrow: delete gizmo.s07.example.com g through version v1, which needs no conversion
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -90,15 +91,16 @@ fn s28_a_stored_version_that_is_not_there_any_more() {
     * objects of relics.s28.example.com are stored in version v1alpha1, which its definition lacks: no namespace can be deleted
         request to convert CR from an invalid group/version: s28.example.com/v1alpha1
         blocks the deletion of namespace/s28
-        repair      add version v1alpha1 to relics.s28.example.com again, with storage: false
-        finalize    [can leave objects behind] remove the namespace although its relics.s28.example.com cannot be listed; any that exist stay in etcd (--leave-behind=relics.s28.example.com)
+        possible steps:
+          repair      add version v1alpha1 to relics.s28.example.com again, with storage: false
+          finalize    [can leave objects behind] remove the namespace although its relics.s28.example.com cannot be listed; any that exist stay in etcd (--leave-behind=relics.s28.example.com)
       hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=repair"]), @"
     namespace/s28 is deleted
     --- stderr
-    repair: add version v1alpha1 to relics.s28.example.com again, with storage: false
+    taking step repair: add version v1alpha1 to relics.s28.example.com again, with storage: false
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -131,7 +133,8 @@ fn s19_a_policy_that_somebody_has_made_is_kept() {
         ValidatingAdmissionPolicy s19-no-delete (binding s19-binding): alive (it responds: the denial is intentional)
         its message: kept
         blocks the deletion of configmap s19/a, configmap s19/kube-root-ca.crt
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -176,7 +179,8 @@ fn s08_a_definition_that_waits_for_its_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com waits until its objects are deleted: widget.s08.example.com s08/w
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
@@ -210,19 +214,20 @@ fn s08c_a_definition_whose_objects_cannot_be_converted() {
         without its finalizer, they stay in etcd and reappear when the definition is created again
     * the conversion webhook of gears.s08c.example.com does not respond
         conversion webhook for s08c.example.com/v1, Kind=Kindgears failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-        by hand     repair the conversion webhook
-        narrow      delete gear.s08c.example.com g through version v1, which needs no conversion
-        neutralise  [loses data] set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
+        possible steps:
+          by hand     repair the conversion webhook
+          narrow      delete gear.s08c.example.com g through version v1, which needs no conversion
+          neutralise  [loses data] set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     "#);
     assert_steps!(finalize(scene.cluster, &[&crd, "--force-up-to=strip"]).expect(0), @r#"
     customresourcedefinition.apiextensions.k8s.io/gears.s08c.example.com is deleted
     --- stderr
-    narrow: delete gear.s08c.example.com g through version v1, which needs no conversion
+    taking step narrow: delete gear.s08c.example.com g through version v1, which needs no conversion
     Warning: Error from server (InternalError): conversion webhook for s08c.example.com/v1, Kind=Kindgears failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
-    neutralise: set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
-    strip: gear.s08c.example.com s08c/g: remove example.com/cleanup
+    taking step neutralise: set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
+    taking step strip: gear.s08c.example.com s08c/g: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -263,7 +268,8 @@ fn s27_an_object_that_its_schema_does_not_allow() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");

@@ -143,7 +143,8 @@ fn a_kind_that_may_not_be_listed() {
     * you are not allowed to see what holds the namespace
         the namespace controller reports: Some resources are remaining: secrets. has 1 resource instances
         the namespace controller reports: Some content in the namespace has finalizers remaining: example.com/cleanup in 1 resource instances
-        by hand     ask for the ClusterRole kubectl-finalize-look, then re-run; or ask a user who has it to run the same command
+        possible steps:
+          by hand     ask for the ClusterRole kubectl-finalize-look, then re-run; or ask a user who has it to run the same command
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -213,7 +214,8 @@ fn names_with_control_characters() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --namespace=named: this can leave objects behind
     --- exit Some(0)
     ");
@@ -221,7 +223,7 @@ fn names_with_control_characters() {
     assert_steps!(ran.says_nothing_of("\u{1b}"), @"
     role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f is deleted
     --- stderr
-    strip: role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f: remove example.com/cleanup
+    taking step strip: role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -291,7 +293,8 @@ fn a_kind_that_is_not_served_any_more() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     Warning: the API server does not respond; retrying: the API server no longer serves orders.unserved.example.com
     error: order.unserved.example.com unserved/o still exists after TIME; nothing was changed

@@ -21,7 +21,8 @@ fn s01_one_object_with_an_unknown_finalizer() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -30,7 +31,7 @@ fn s01_one_object_with_an_unknown_finalizer() {
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/s01 is deleted
     --- stderr
-    strip: configmap s01/a: remove example.com/cleanup
+    taking step strip: configmap s01/a: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -55,8 +56,9 @@ fn s13_a_foreign_finalizer_on_the_namespace() {
         the finalizer ensures that Rancher notices the deletion, and then removes the namespace from the cluster roles of its project
         its status: NamespaceContentRemaining is False (ContentRemoved): All content successfully removed
         its status: NamespaceFinalizersRemaining is False (ContentHasNoFinalizers): All content-preserving finalizers finished
-        by hand     start the controller; if the finalizer stays: check that the cluster is connected to Rancher; if the controller no longer exists: remove the finalizer
-        strip       remove this finalizer; the cluster roles of its project can still name the deleted namespace
+        possible steps:
+          by hand     start the controller; if the finalizer stays: check that the cluster is connected to Rancher; if the controller no longer exists: remove the finalizer
+          strip       remove this finalizer; the cluster roles of its project can still name the deleted namespace
       hint: the next step is 'strip': re-run with --force-up-to=strip to allow it
     --- exit Some(0)
     ");
@@ -80,16 +82,17 @@ fn s03_pods_go_first() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-    the deletion of SOME objects has not started yet
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+    still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/s03 is deleted
     --- stderr
-    strip: pod s03/p: remove example.com/pod
-    strip: configmap s03/untouched: remove example.com/later
+    taking step strip: pod s03/p: remove example.com/pod
+    taking step strip: configmap s03/untouched: remove example.com/later
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -130,7 +133,8 @@ fn s12_the_deepest_dependent_is_the_one_that_holds() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: configmap s12/owner is deleted in the foreground and waits for configmap s12/child
       hint: as a last resort, re-run with --force-up-to=strip --namespace=s12: this can leave objects behind
     --- exit Some(0)
@@ -152,14 +156,15 @@ fn s14_a_finalizer_in_the_spec_of_the_namespace() {
     --- stderr
     namespace/s14 has been Terminating for TIME: 1 cause holds it
     * spec.finalizers of the namespace contains example.com/origin, which the namespace controller does not remove
-        strip       [can leave objects behind] remove example.com/origin from spec.finalizers
+        possible steps:
+          strip       [can leave objects behind] remove example.com/origin from spec.finalizers
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/s14 is deleted
     --- stderr
-    strip: remove example.com/origin from spec.finalizers
+    taking step strip: remove example.com/origin from spec.finalizers
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -189,20 +194,21 @@ fn s15_a_zombie_is_deleted_once_more() {
     namespace/s15 has been Terminating for TIME: 1 cause holds it
     * the namespace has no finalizers left, so the namespace controller ignores it
         it still contains 3 objects, which no controller deletes
-        narrow      delete configmap kube-root-ca.crt, because the namespace controller does not
-        narrow      delete configmap live, because the namespace controller does not
-        narrow      delete serviceaccount default, because the namespace controller does not
-    the deletion of SOME objects has not started yet
+        possible steps:
+          narrow      delete configmap kube-root-ca.crt, because the namespace controller does not
+          narrow      delete configmap live, because the namespace controller does not
+          narrow      delete serviceaccount default, because the namespace controller does not
+    still to be deleted by the namespace controller: SOME objects
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=narrow"]), @"
     namespace/s15 is deleted
     --- stderr
-    narrow: delete configmap kube-root-ca.crt, because the namespace controller does not
-    narrow: delete configmap live, because the namespace controller does not
-    narrow: delete serviceaccount default, because the namespace controller does not
-    narrow: delete the namespace again: the API server then removes it immediately
+    taking step narrow: delete configmap kube-root-ca.crt, because the namespace controller does not
+    taking step narrow: delete configmap live, because the namespace controller does not
+    taking step narrow: delete serviceaccount default, because the namespace controller does not
+    taking step narrow: delete the namespace again: the API server then removes it immediately
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)

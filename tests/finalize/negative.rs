@@ -84,7 +84,8 @@ fn a_claim_that_a_pod_that_has_ended_names() {
     * pod ended/done has finished, but still refers to persistentvolumeclaim ended/data
         blocks the deletion of persistentvolumeclaim ended/data
         has to be fixed before 1 other cause
-        evict-user  evict pod ended/done
+        possible steps:
+          evict-user  evict pod ended/done
       after that: persistentvolumeclaim ended/data is in use by pod done
       hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=ended to allow it
     --- exit Some(0)

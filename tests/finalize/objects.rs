@@ -51,7 +51,8 @@ fn s09_a_volume_that_a_pod_uses() {
     --- stderr
     persistentvolume/s09 has been Terminating for TIME: 1 cause holds it
     * persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
-        by hand     delete persistentvolumeclaim s09/data if you no longer need its data
+        possible steps:
+          by hand     delete persistentvolumeclaim s09/data if you no longer need its data
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -62,7 +63,8 @@ fn s09_a_volume_that_a_pod_uses() {
     * pod s09/user uses persistentvolumeclaim s09/data
         blocks the deletion of persistentvolumeclaim s09/data
         has to be fixed before 1 other cause
-        evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
+        possible steps:
+          evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
       after that: persistentvolumeclaim s09/data is in use by pod user
       hint: the next step is 'evict-user': re-run with --force-up-to=evict-user to allow it
@@ -73,7 +75,8 @@ fn s09_a_volume_that_a_pod_uses() {
     * pod s09/user uses persistentvolumeclaim s09/data
         blocks the deletion of persistentvolumeclaim s09/data
         has to be fixed before 1 other cause
-        evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
+        possible steps:
+          evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim s09/data is in use by pod user
     --- stderr
     error: persistentvolumeclaim s09/data is still held; nothing was changed
@@ -83,7 +86,7 @@ fn s09_a_volume_that_a_pod_uses() {
     assert_steps!(finalize(cluster, &["pv/s09", "--force-up-to=evict-user"]).expect(0), @"
     persistentvolume/s09 is deleted
     --- stderr
-    evict-user: evict pod s09/user; no controller re-creates it, so finalize saves it first
+    taking step evict-user: evict pod s09/user; no controller re-creates it, so finalize saves it first
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -116,7 +119,8 @@ fn s23_a_range_of_addresses_that_a_service_uses() {
     assert_steps!(finalize(cluster, &["servicecidr/s23", "--force-up-to=finalize"]).expect(4), @"
     servicecidr.networking.k8s.io/s23 has been Terminating for TIME: 1 cause holds it
     * servicecidr.networking.k8s.io/s23 is in use by service s23/web
-        by hand     delete these Services, or add another ServiceCIDR that covers their addresses
+        possible steps:
+          by hand     delete these Services, or add another ServiceCIDR that covers their addresses
     --- stderr
     error: servicecidr.networking.k8s.io/s23 is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -148,7 +152,8 @@ fn s23_attributes_of_a_volume_that_a_claim_has() {
     --- stderr
     volumeattributesclass.storage.k8s.io/s23 has been Terminating for TIME: 1 cause holds it
     * volumeattributesclass.storage.k8s.io/s23 is in use by persistentvolumeclaim s23-class/data
-        by hand     set another class in these objects, or delete them
+        possible steps:
+          by hand     set another class in these objects, or delete them
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -183,7 +188,8 @@ fn s23_a_device_that_is_reserved_for_a_pod() {
     * pod s23-device/user uses resourceclaim.resource.k8s.io s23-device/device
         blocks the deletion of resourceclaim.resource.k8s.io s23-device/device
         has to be fixed before 1 other cause
-        evict-user  evict pod s23-device/user; no controller re-creates it, so finalize saves it first
+        possible steps:
+          evict-user  evict pod s23-device/user; no controller re-creates it, so finalize saves it first
       after that: resourceclaim.resource.k8s.io s23-device/device is in use by pod s23-device/user
       hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=s23-device to allow it
     --- exit Some(0)

@@ -76,7 +76,7 @@ fn s16_an_orphan_that_is_being_deleted() {
     --- stderr
     1 object in namespace s16, which does not exist: configmap s16/a
     namespace/s16 re-created; deleting it
-    strip: configmap s16/a: remove example.com/cleanup
+    taking step strip: configmap s16/a: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -132,7 +132,8 @@ fn one_of_two_that_is_still_held() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     namespace/two-later is deleted
     --- stderr
     3 objects in namespace two-held, which does not exist: configmap two-held/a, configmap two-held/kube-root-ca.crt, serviceaccount two-held/default

@@ -24,7 +24,8 @@ fn plan_that_is_applied_later() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     1 step written to TMP/plan.json; apply the plan with: kubectl finalize --apply=TMP/plan.json --force-up-to=strip
     --- exit Some(0)
     ");
@@ -37,7 +38,8 @@ fn plan_that_is_applied_later() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     Warning: TMP/none.json has no steps, because none is allowed; re-run with --force-up-to to allow more
     --- exit Some(0)
     ");
@@ -56,8 +58,9 @@ fn plan_that_is_applied_later() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-    strip: configmap plan/a: remove example.com/cleanup (dry run)
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+    taking step strip: configmap plan/a: remove example.com/cleanup (dry run)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -101,9 +104,10 @@ fn plan_does_not_reach_further_than_it_was_made() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
-    strip: configmap plan-narrow/a: remove example.com/cleanup
+    taking step strip: configmap plan-narrow/a: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     error: namespace/plan-narrow is still held
@@ -217,8 +221,9 @@ fn tried_by_the_server() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-    strip: configmap tried/a: remove example.com/cleanup (server dry run)
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+    taking step strip: configmap tried/a: remove example.com/cleanup (server dry run)
     --- exit Some(0)
     ");
     for how in ["client", "server"] {
@@ -253,9 +258,10 @@ fn tried_by_the_server() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     1 step written to TMP/plan.json; apply the plan with: kubectl finalize --apply=TMP/plan.json --force-up-to=strip
-    strip: configmap tried/a: remove example.com/cleanup (server dry run)
+    taking step strip: configmap tried/a: remove example.com/cleanup (server dry run)
     --- exit Some(0)
     ");
     // If the allowed force is not enough, a dry run ends with the same message as a real run.
@@ -269,14 +275,16 @@ fn tried_by_the_server() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     namespace/tried has been Terminating for TIME: 1 cause holds it
     * configmap tried/a waits for an unknown controller to remove its finalizer example.com/cleanup
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     error: namespace/tried is still held; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(4)
@@ -305,7 +313,8 @@ fn nothing_is_stripped_at_once() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: configmap at-once/a still exists after TIME; nothing was changed
       hint: re-run with a longer --timeout

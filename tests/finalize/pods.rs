@@ -30,9 +30,10 @@ fn s04_a_pod_whose_kubelet_is_silent() {
     * the kubelet of node/s04-node has not confirmed that its pods have stopped
         the kubelet of node/s04-node: dead (it has never reported, it has no Lease)
         blocks the deletion of pod s04/stranded
-        by hand     repair node/s04-node, so that its kubelet reports again
-        repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     repair node/s04-node, so that its kubelet reports again
+          repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
+    still to be deleted by the namespace controller: SOME objects
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=repair --powered-off=s04-node: this loses data
     --- exit Some(0)
@@ -43,9 +44,10 @@ fn s04_a_pod_whose_kubelet_is_silent() {
     * the kubelet of node/s04-node has not confirmed that its pods have stopped
         the kubelet of node/s04-node: dead (it has never reported, it has no Lease)
         blocks the deletion of pod s04/stranded
-        by hand     repair node/s04-node, so that its kubelet reports again
-        repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     repair node/s04-node, so that its kubelet reports again
+          repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
+    still to be deleted by the namespace controller: SOME objects
     --- stderr
     error: namespace/s04 is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
@@ -56,7 +58,7 @@ fn s04_a_pod_whose_kubelet_is_silent() {
     assert_steps!(scene.mended(&["--force-up-to=repair", &off]), @"
     namespace/s04 is deleted
     --- stderr
-    repair: taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
+    taking step repair: taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
     node/s04-node untainted
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -92,16 +94,17 @@ fn s45_one_hold_after_the_other() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-    the deletion of SOME objects has not started yet
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+    still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/s45 is deleted
     --- stderr
-    strip: pod s45/p: remove example.com/cleanup
-    strip: service s45/lb: remove service.kubernetes.io/load-balancer-cleanup
+    taking step strip: pod s45/p: remove example.com/cleanup
+    taking step strip: service s45/lb: remove service.kubernetes.io/load-balancer-cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -127,8 +130,9 @@ fn s53_pods_of_a_deployment_that_have_a_finalizer() {
     * 3 objects wait for an unknown controller to remove their finalizer example.com/cleanup: pod s53/web-HASH, pod s53/web-HASH, pod s53/web-HASH
         finalizer owner unknown
         hint: according to managedFields, kube-controller-manager added the finalizer TIME ago, but does not remove it
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
-    the deletion of SOME objects has not started yet
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
+    still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");

@@ -55,12 +55,14 @@ fn preflight_names_what_would_hold_it() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * the kubelet of node/pre-held-node has not confirmed that its pods have stopped
         the kubelet of node/pre-held-node: dead (it has never reported, it has no Lease)
         blocks the deletion of pod pre-held/stranded
-        by hand     repair node/pre-held-node, so that its kubelet reports again
-        repair      [loses data] taint node/pre-held-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (pre-held) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=pre-held-node)
+        possible steps:
+          by hand     repair node/pre-held-node, so that its kubelet reports again
+          repair      [loses data] taint node/pre-held-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (pre-held) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=pre-held-node)
     --- stderr
     --- exit Some(1)
     ");

@@ -258,9 +258,10 @@ fn r53_nothing_is_saved_below_a_folder_of_others() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
-    strip: configmap open-state/a: remove example.com/cleanup
+    taking step strip: configmap open-state/a: remove example.com/cleanup
     Warning: cannot save backups in SAVED: TMP is writable by all users (mode 0777); set XDG_STATE_HOME to a folder that only you can write to
     error: configmap open-state/a is still held; nothing was changed
     --- exit Some(4)

@@ -36,7 +36,8 @@ fn rights_to_look() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
       hint: you are not allowed to patch configmaps in namespace rbac-look; ask for the ClusterRole kubectl-finalize-mend
     --- exit Some(0)
     ");
@@ -47,7 +48,8 @@ fn rights_to_look() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
     --- stderr
     error: namespace/rbac-look is still held; nothing was changed
       hint: you are not allowed to patch configmaps in namespace rbac-look; ask for the ClusterRole kubectl-finalize-mend
@@ -144,8 +146,9 @@ fn rights_that_hide_who_uses_a_claim() {
     * persistentvolumeclaim blind/data waits for pvc-protection-controller in kube-controller-manager to remove its finalizer kubernetes.io/pvc-protection
         pvc-protection-controller in kube-controller-manager: cannot be checked (cannot determine what uses the object: pods is forbidden: User "blind-user" cannot list resource "pods" in API group "" in the namespace "blind")
         the finalizer ensures that a claim exists while a scheduled pod uses it, even a completed pod
-        by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
-        strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it
+        possible steps:
+          by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
+          strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it
       hint: ask for the ClusterRole kubectl-finalize-look: finalize cannot check whether the controller is alive
     --- exit Some(0)
     "#);
@@ -155,8 +158,9 @@ fn rights_that_hide_who_uses_a_claim() {
     * persistentvolumeclaim blind/data waits for pvc-protection-controller in kube-controller-manager to remove its finalizer kubernetes.io/pvc-protection
         pvc-protection-controller in kube-controller-manager: cannot be checked (cannot determine what uses the object: pods is forbidden: User "blind-user" cannot list resource "pods" in API group "" in the namespace "blind")
         the finalizer ensures that a claim exists while a scheduled pod uses it, even a completed pod
-        by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
-        strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it
+        possible steps:
+          by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
+          strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it
     --- stderr
     error: persistentvolumeclaim blind/data is still held; nothing was changed
       hint: ask for the ClusterRole kubectl-finalize-look: finalize cannot check whether the controller is alive
@@ -212,7 +216,7 @@ fn rights_to_change_what_may_not_be_listed() {
     assert_steps!(ran, @"
     pod unlisted/stranded is deleted
     --- stderr
-    repair: taint node/unlisted-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (unlisted) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=unlisted-node)
+    taking step repair: taint node/unlisted-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (unlisted) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=unlisted-node)
     node/unlisted-node untainted
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them

@@ -43,8 +43,8 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
         (r"TIME {2,}", "TIME  "),
         // Controllers add objects such as Events at any time.
         (
-            r"\bdeletion of \S+ \S+ and [0-9]+ other objects? has",
-            "deletion of SOME objects has",
+            r"namespace controller: \S+ \S+ and [0-9]+ other objects?",
+            "namespace controller: SOME objects",
         ),
         // Other tests define kinds at the same time.
         (r"\b[0-9]+ kinds\b", "MANY kinds"),
@@ -88,7 +88,13 @@ impl Told {
             _ if line.contains(" has been Terminating for ") => Self::Verdict,
             Self::Verdict if is(&["Note: ", "Warning: "]) => Self::Verdict,
             Self::Verdict | Self::Causes
-                if is(&["* ", "    ", "  after that: ", "in progress: "]) || line.ends_with(" has not started yet") =>
+                if is(&[
+                    "* ",
+                    "    ",
+                    "  after that: ",
+                    "in progress: ",
+                    "still to be deleted by ",
+                ]) =>
             {
                 Self::Causes
             }

@@ -64,8 +64,9 @@ fn unknown_finalizer_of_an_operator_that_is_scaled_to_0() {
     * order.operated.example.com operated/o waits for keeper to remove its finalizer example.com/cleanup
         keeper: dead (its ServiceAccount can change orders/finalizers; deployment operated-operators/keeper is scaled to 0)
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
-        repair      scale deployment operated-operators/keeper to 1
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          repair      scale deployment operated-operators/keeper to 1
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
@@ -92,7 +93,7 @@ fn unknown_finalizer_of_an_operator_that_is_scaled_to_0() {
     assert_steps!(mending.join().unwrap().expect(0), @"
     namespace/operated is deleted
     --- stderr
-    repair: scale deployment operated-operators/keeper to 1
+    taking step repair: scale deployment operated-operators/keeper to 1
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     deployment.apps operated-operators/keeper stays scaled to 1
@@ -117,7 +118,8 @@ fn unknown_finalizer_with_a_group_in_its_name() {
         the finalizer is named after the API group spoken.example.com
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -144,8 +146,9 @@ fn unknown_finalizer_of_an_operator_that_is_not_ready() {
     * order.unready.example.com unready/o waits for keeper to remove its finalizer example.com/cleanup
         keeper: dead (its ServiceAccount can change orders/finalizers; 0 of 1 pods of deployment unready-operators/keeper are Ready)
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
-        by hand     find out why the pods of deployment unready-operators/keeper are not Ready
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          by hand     find out why the pods of deployment unready-operators/keeper are not Ready
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=unready: this can leave objects behind
     --- exit Some(0)
@@ -198,7 +201,8 @@ fn unknown_finalizer_of_one_who_writes_the_status() {
         hint: no workload or Lease is named shop-setup
         hint: no workload or Lease is named order-robot
         hint: the OLM package shop installed this kind; no workload runs in written-shop
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
     ");
@@ -240,7 +244,8 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
         hint: according to managedFields, order-keeper added the finalizer TIME ago
         hint: no workload or Lease is named order-keeper
         hint: the Helm release leased-shop/shop installed this kind; no workload runs in leased-shop
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
     --- exit Some(0)
     ");
@@ -261,7 +266,8 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
         hint: according to managedFields, order-keeper added the finalizer TIME ago
         hint: Lease leased/order-keeper was last renewed TIME ago
         hint: the Helm release leased-shop/shop installed this kind; 1 workload runs in leased-shop
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
     --- exit Some(0)
     ");
@@ -291,10 +297,11 @@ fn known_finalizer_of_a_controller_without_the_right() {
         controller of Rancher, K3s, RKE2 or Harvester: dead (deployment cattle-system/rancher is scaled to 0)
         the finalizer ensures that its controller cleans up before the object is deleted
         its ServiceAccount cattle-system/rancher cannot update or patch configmaps in namespace named-after
-        by hand     scale deployment cattle-system/rancher to 1, after you have allowed it to change the object
-        by hand     allow it to change configmaps in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-rancher-configmaps --verb=get,list,watch,update,patch --resource=configmaps', then 'kubectl create clusterrolebinding kubectl-finalize-rancher-configmaps --clusterrole=kubectl-finalize-rancher-configmaps --serviceaccount=cattle-system:rancher'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-rancher-configmaps'
-        by hand     start the controller; if the finalizer stays: check its log, and the events of the object; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; what the controller deletes can stay, for example a cluster with its machines
+        possible steps:
+          by hand     scale deployment cattle-system/rancher to 1, after you have allowed it to change the object
+          by hand     allow it to change configmaps in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-rancher-configmaps --verb=get,list,watch,update,patch --resource=configmaps', then 'kubectl create clusterrolebinding kubectl-finalize-rancher-configmaps --clusterrole=kubectl-finalize-rancher-configmaps --serviceaccount=cattle-system:rancher'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-rancher-configmaps'
+          by hand     start the controller; if the finalizer stays: check its log, and the events of the object; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; what the controller deletes can stay, for example a cluster with its machines
     --- stderr
     error: namespace/named-after is still held; nothing was changed
       hint: try the steps marked 'by hand' above first

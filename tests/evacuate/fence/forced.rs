@@ -91,7 +91,7 @@ fn p28_volumes_are_detached_before_the_taint_goes() {
     node/p28-a untainted
     node/p28-a drained
     --- stderr
-    Warning: node/p28-a is unreachable (Ready is Unknown for TIME, its Lease was last renewed TIME ago) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod and detach 1 volume, and then removes the taint; disruption budgets do not apply
+    Warning: node/p28-a is unreachable (Ready is Unknown for TIME, its Lease was last renewed TIME ago) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod and detach 1 volume, and then removes the taint; disruption budgets do not apply
     p28-a: drained in TIME; 1 pod gone: WHERE
     --- exit Some(0)
     ");
@@ -146,7 +146,7 @@ fn fence_saves_what_it_removes() {
     evicting pod fence-save/stuck
     --- stderr
     Warning: deleting Pods that declare no controller: fence-save/alone
-    Warning: node/fence-save-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 2 pods, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-save-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 2 pods, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-save/gone no longer exists (fence-save/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: unable to drain node "fence-save-a": cannot add the out-of-service taint: not this one
@@ -174,7 +174,7 @@ fn fence_saves_what_it_removes() {
     node/fence-save-a untainted
     --- stderr
     Warning: deleting Pods that declare no controller: fence-save/alone
-    Warning: node/fence-save-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 2 pods, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-save-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 2 pods, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-save/gone no longer exists (fence-save/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-save-a: drained in TIME; 2 pods gone: 1 without a replacement

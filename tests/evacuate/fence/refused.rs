@@ -17,7 +17,7 @@ fn b17_nothing_is_forced_that_nobody_has_confirmed() {
     let ran = dead.evacuate(&[]).expect(3);
     assert_run!(ran, @"
     --- stderr
-    Warning: node/b17q-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/b17q-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet b17q/gone no longer exists (b17q/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: refused to evacuate b17q-a, because it may still run its pods; nothing was changed
@@ -65,7 +65,7 @@ fn b17_what_a_dry_run_shows() {
     node/b17d-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     b17d   stuck   force   30s   not replaced: its ReplicaSet no longer exists
-    Warning: node/b17d-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/b17d-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet b17d/gone no longer exists (b17d/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     Note: the run first asks whether the machine of node/b17d-a is powered off; --powered-off confirms it
@@ -182,7 +182,7 @@ fn b17_a_silent_node_is_not_removed() {
     let ran = dead.evacuate(&["--delete", "--yes"]).expect(3);
     assert_run!(ran, @"
     --- stderr
-    Warning: node/b17r-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate sets the taint node.kubernetes.io/out-of-service to remove 0 pods, and then removes the taint; disruption budgets do not apply
+    Warning: node/b17r-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate uses the taint node.kubernetes.io/out-of-service to remove 0 pods, and then removes the taint; disruption budgets do not apply
     error: refused to evacuate b17r-a, because it may still run its pods; nothing was changed
       cause: node/b17r-a is unreachable: Ready is Unknown for TIME, it has no Lease
       hint: if its machine is definitely powered off, re-run with --powered-off

@@ -25,7 +25,7 @@ fn fence_is_lifted_when_the_pods_are_gone() {
     node/fence-gone-a untainted
     node/fence-gone-a drained
     --- stderr
-    Warning: node/fence-gone-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-gone-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-gone/gone no longer exists (fence-gone/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-gone-a: drained in TIME; 1 pod gone: 1 without a replacement
@@ -54,7 +54,7 @@ fn fence_is_lifted_when_the_node_comes_back() {
     node/fence-back-a tainted
     node/fence-back-a untainted
     --- stderr
-    Warning: node/fence-back-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-back-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-back/gone no longer exists (fence-back/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: unable to drain node "fence-back-a": its kubelet is reporting (Ready is True): the machine is not powered off
@@ -88,7 +88,7 @@ fn fence_is_lifted_when_leases_may_not_be_read_any_more() {
     node/fence-blind-a tainted
     node/fence-blind-a untainted
     --- stderr
-    Warning: node/fence-blind-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-blind-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-blind/gone no longer exists (fence-blind/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: unable to drain node "fence-blind-a": cannot check whether its kubelet is reporting again: leases.coordination.k8s.io "fence-blind-a" is forbidden: User "fence-blind" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "kube-node-lease"
@@ -116,7 +116,7 @@ fn fence_is_lifted_when_the_lease_is_renewed() {
     node/fence-lease-a tainted
     node/fence-lease-a untainted
     --- stderr
-    Warning: node/fence-lease-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-lease-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-lease/gone no longer exists (fence-lease/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: unable to drain node "fence-lease-a": its kubelet is reporting again (its Lease has changed): the machine is not powered off
@@ -259,7 +259,7 @@ fn fence_is_lifted_when_the_claim_is_removed() {
     node/fence-claim-a tainted
     node/fence-claim-a untainted
     --- stderr
-    Warning: node/fence-claim-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-claim-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-claim/gone no longer exists (fence-claim/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: unable to drain node "fence-claim-a": another user or controller removed the lock of this run
@@ -288,7 +288,7 @@ fn fence_whose_taint_somebody_takes_off_ends() {
     node/fence-off-a tainted
     node/fence-off-a untainted
     --- stderr
-    Warning: node/fence-off-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/fence-off-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-off/gone no longer exists (fence-off/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     error: unable to drain node "fence-off-a": another user or controller removed its out-of-service taint

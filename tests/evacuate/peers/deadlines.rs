@@ -73,7 +73,7 @@ fn p11_says_what_is_deleted_without_asking_a_budget() {
         ]
     );
     assert_text!(wherever(&ran).stderr, @"
-    Warning: budget p11-said/db (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (p11-said/db-0)
+    Warning: budget p11-said/db (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (p11-said/db-0)
       hint: evacuate deletes pods blocked for 1s (sooner if --timeout is close), bypassing the budget
     p11-said-a: drained in TIME; 1 pod gone (1 deleted, bypassing budgets): WHERE
     ");

@@ -136,7 +136,7 @@ fn r05_a_policy_that_forbids_annotations_allows_the_cordon_and_the_way_back() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r05-policy   web-HASH   blocked   web   30s   fits on 1 node
     budget/r05-policy/web (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
-    Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (r05-policy/web-HASH)
+    Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (r05-policy/web-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
     Note: the drain affects the only Ready replica of r05-policy/web: r05-policy/web-HASH
       hint: after the eviction, the workload is unavailable until its replacement is Ready
@@ -342,7 +342,7 @@ fn r05_a_dead_node_whose_annotations_are_at_their_limit() {
     node/r05-dead-a untainted
     node/r05-dead-a drained
     --- stderr
-    Warning: node/r05-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate sets the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
+    Warning: node/r05-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet r05-dead/gone no longer exists (r05-dead/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     Warning: evacuate can cordon node/r05-dead-a only without annotations, because the server refuses them: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-dead-a', then 'kubectl evacuate r05-dead-a --uncordon', which removes only the conditions

@@ -89,9 +89,9 @@ fn r01_an_operator_moves_its_primary_after_the_cordon() {
     pod/pg-1 evicted
     node/r01-a drained
     --- stderr
-    Warning: budget r01/pg-primary (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster pg (r01.example.com) can change that (r01/pg-1)
+    Warning: budget r01/pg-primary (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster pg (r01.example.com) can change that (r01/pg-1)
       hint: evacuate cordons the node and waits for the operator of Cluster pg (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
-    Warning: budget r01/pg-primary blocks the eviction of r01/pg-1: it needs 1 healthy pod and has 1; minAvailable 1 needs the only pod that the budget selects; waiting for the operator of Cluster pg (r01.example.com)
+    Warning: budget r01/pg-primary blocks the eviction of r01/pg-1: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster pg (r01.example.com)
     r01-a: drained in TIME; 1 pod gone: 1 without a replacement
     --- exit Some(0)
     ");
@@ -170,7 +170,7 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     assert_run!(refused, @"
     --- stderr
     error: refused to evacuate r01-pinned-a; nothing was changed
-      cause: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+      cause: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: re-run without --on-blocked=fail to cordon the node and wait for the operator of Cluster rook (r01.example.com)
     --- exit Some(3)
     ");
@@ -185,7 +185,7 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r01-pinned   osd-HASH   blocked   osd   30s   proven impossible: REASONS
     budget/r01-pinned/osd (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
-    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
     Warning: no other node can run the replacement of this pod: REASONS (r01-pinned/osd-HASH)
       hint: the replacement stays Pending until there is room
@@ -206,12 +206,12 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     node/r01-pinned-a cordoned
     node/r01-pinned-a drained
     --- stderr
-    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: minAvailable 1 needs the only pod that the budget selects; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+    Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
     Warning: no other node can run the replacement of this pod: REASONS (r01-pinned/osd-HASH)
       hint: the replacement stays Pending until there is room
-    Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; minAvailable 1 needs the only pod that the budget selects; waiting for the operator of Cluster rook (r01.example.com)
-    Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; minAvailable 1 needs the only pod that the budget selects; waiting for the operator of Cluster rook (r01.example.com)
+    Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
+    Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     r01-pinned-a: drained in TIME; 1 pod gone
     --- exit Some(0)
     ");

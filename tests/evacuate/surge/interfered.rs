@@ -75,12 +75,12 @@ fn surge_whose_record_is_spoilt_is_undone() {
     deployment.apps/web scaled to 1
     --- stderr
     Warning: evacuate stopped the surge of deployment.apps surge-spoilt/web: another user or controller made its surge annotation invalid
-    error: cannot evict pod surge-spoilt/web-HASH: budget web can never allow its eviction: minAvailable 1 needs the only pod that the budget selects; its surge was given up
+    error: cannot evict pod surge-spoilt/web-HASH: budget web can never allow its eviction: the budget has minAvailable 1 and selects only one pod; its surge was given up
     error: unable to drain node "surge-spoilt-a": 1 pod remains on it
     surge-spoilt-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate surge-spoilt-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
-    surge-spoilt-a   surge-spoilt/web-HASH   Failed   budget web can never allow its eviction: minAvailable 1 needs the only pod that the budget selects; its surge was given up
+    surge-spoilt-a   surge-spoilt/web-HASH   Failed   budget web can never allow its eviction: the budget has minAvailable 1 and selects only one pod; its surge was given up
     --- exit Some(4)
     "#);
     assert_eq!(asked_to_go(&stage.place), [""; 0], "{}", ran.text());

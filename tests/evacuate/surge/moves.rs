@@ -16,7 +16,7 @@ fn surge_one_pod_that_is_slow_to_stop() {
     assert_run!(refused, @"
     --- stderr
     error: refused to evacuate surge-one-a; nothing was changed
-      cause: budget surge-one/web (minAvailable 1) can never allow the eviction of this pod: minAvailable 1 needs the only pod that the budget selects (surge-one/web-HASH)
+      cause: budget surge-one/web (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (surge-one/web-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; or run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
     --- exit Some(3)
     ");

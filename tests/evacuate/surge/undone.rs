@@ -23,12 +23,12 @@ fn surge_is_undone_when_the_new_pod_does_not_get_ready() {
     deployment.apps/web scaled to 1
     --- stderr
     Warning: evacuate stopped the surge of deployment.apps surge-sick/web: waited 4 seconds for its pods on other nodes to be Ready (0/1)
-    error: cannot evict pod surge-sick/web-HASH: budget web can never allow its eviction: minAvailable 1 needs the only pod that the budget selects; its surge was given up
+    error: cannot evict pod surge-sick/web-HASH: budget web can never allow its eviction: the budget has minAvailable 1 and selects only one pod; its surge was given up
     error: unable to drain node "surge-sick-a": 1 pod remains on it
     surge-sick-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate surge-sick-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
-    surge-sick-a   surge-sick/web-HASH   Failed   budget web can never allow its eviction: minAvailable 1 needs the only pod that the budget selects; its surge was given up
+    surge-sick-a   surge-sick/web-HASH   Failed   budget web can never allow its eviction: the budget has minAvailable 1 and selects only one pod; its surge was given up
     --- exit Some(4)
     "#);
     stage.undone(&ran);
@@ -84,12 +84,12 @@ fn surge_that_a_quota_stops_is_undone() {
     deployment.apps/web scaled to 1
     --- stderr
     Warning: evacuate stopped the surge of deployment.apps surge-quota/web: its new pods cannot be created: pods "web-HASH" is forbidden: exceeded quota: tight, requested: pods=1, used: pods=1, limited: pods=1
-    error: cannot evict pod surge-quota/web-HASH: budget web can never allow its eviction: minAvailable 1 needs the only pod that the budget selects; its surge was given up
+    error: cannot evict pod surge-quota/web-HASH: budget web can never allow its eviction: the budget has minAvailable 1 and selects only one pod; its surge was given up
     error: unable to drain node "surge-quota-a": 1 pod remains on it
     surge-quota-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate surge-quota-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
-    surge-quota-a   surge-quota/web-HASH   Failed   budget web can never allow its eviction: minAvailable 1 needs the only pod that the budget selects; its surge was given up
+    surge-quota-a   surge-quota/web-HASH   Failed   budget web can never allow its eviction: the budget has minAvailable 1 and selects only one pod; its surge was given up
     --- exit Some(4)
     "#);
     let seen = stage.undone(&ran);

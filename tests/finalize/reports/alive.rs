@@ -115,9 +115,10 @@ fn r28_a_ceph_cluster_with_dependents() {
         it is in use by cephblockpool.ceph.rook.io rook-ceph/pool
         its status: DeletionIsBlocked is True (ObjectHasDependents): CephCluster rook-ceph/main will not be deleted until all dependents are removed: CephBlockPools: [pool] ^[[2J
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
-        by hand     check its condition DeletionIsBlocked, and that no PersistentVolume uses it
-        by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io pool -n rook-ceph'
-        strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
+        possible steps:
+          by hand     check its condition DeletionIsBlocked, and that no PersistentVolume uses it
+          by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io pool -n rook-ceph'
+          strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: volumes that still use Ceph can lose their data
     --- exit Some(0)
@@ -135,8 +136,9 @@ fn r28_a_ceph_cluster_with_dependents() {
         rook-ceph-operator: alive (1 of 1 pods of deployment rook-ceph/rook-ceph-operator are Ready)
         the finalizer ensures that pools, file systems and object stores are deleted before their CephCluster
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
-        by hand     check its condition DeletionIsBlocked, and that no PersistentVolume uses it
-        strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
+        possible steps:
+          by hand     check its condition DeletionIsBlocked, and that no PersistentVolume uses it
+          strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: volumes that still use Ceph can lose their data
     --- exit Some(0)
@@ -194,8 +196,9 @@ fn r28_paused_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         its annotation crossplane.io/paused pauses its controller
-        by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com b -n r28-paused crossplane.io/paused-
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com b -n r28-paused crossplane.io/paused-
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
@@ -212,9 +215,10 @@ fn r28_paused_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         spec.paused of cluster.cluster.x-k8s.io r28-paused/c pauses its controllers; if another management cluster has taken it over, do not resume it: its machines would be deleted
-        by hand     resume the controller: kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
-        by hand     check the credentials of the provider
-        strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
+        possible steps:
+          by hand     resume the controller: kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
+          by hand     check the credentials of the provider
+          strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
     --- exit Some(0)
@@ -236,7 +240,8 @@ fn r28_paused_objects() {
         provider: alive (its ServiceAccount can change buckets.r28.upbound.example.com; 1 of 1 pods of deployment r28-paused-ops/provider are Ready)
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
     --- exit Some(0)
     ");
@@ -301,9 +306,10 @@ fn r28_in_use() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         it is in use by gateway.gateway.networking.k8s.io r28-used/inner, gateway.gateway.networking.k8s.io r28-used/public
-        by hand     start the controller; if the finalizer stays: set another GatewayClass with the same spec in the Gateways that you need, and delete the others; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io inner -n r28-used'
-        strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working
+        possible steps:
+          by hand     start the controller; if the finalizer stays: set another GatewayClass with the same spec in the Gateways that you need, and delete the others; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io inner -n r28-used'
+          strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
@@ -331,9 +337,10 @@ fn r28_in_use() {
         the finalizer ensures that a claim exists while a snapshot is created from it
         it is in use by volumesnapshot.snapshot.storage.k8s.io r28-used/broken
         Event from persistentvolume-controller TIME ago: ProvisioningFailed: storageclass.storage.k8s.io "none" not found
-        by hand     before the controller runs: to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; start the controller; if the finalizer stays: check why a VolumeSnapshot of this claim is not readyToUse; if the controller no longer exists: save the data that you still need, then remove the finalizer
-        by hand     if you need neither this object nor its data, delete it first: 'kubectl delete volumesnapshots.snapshot.storage.k8s.io broken -n r28-used'
-        strip       [loses data] remove this finalizer; the volume can be deleted before its snapshot is complete
+        possible steps:
+          by hand     before the controller runs: to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; start the controller; if the finalizer stays: check why a VolumeSnapshot of this claim is not readyToUse; if the controller no longer exists: save the data that you still need, then remove the finalizer
+          by hand     if you need neither this object nor its data, delete it first: 'kubectl delete volumesnapshots.snapshot.storage.k8s.io broken -n r28-used'
+          strip       [loses data] remove this finalizer; the volume can be deleted before its snapshot is complete
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r28-used: this loses data
     --- exit Some(0)
@@ -384,8 +391,9 @@ fn r28_a_controller_that_may_not_any_more() {
     * order.r28-rights.example.com r28-rights/o waits for the keeper to remove its finalizer r28.example.com/x
         the keeper: alive (1 of 1 pods of deployment r28-rights-ops/r28-keeper are Ready)
         the finalizer ensures that it is kept
-        by hand     ask the keeper
-        strip       [loses data] remove this finalizer; orders are lost
+        possible steps:
+          by hand     ask the keeper
+          strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
     --- exit Some(0)
@@ -407,8 +415,9 @@ fn r28_a_controller_that_may_not_any_more() {
         the keeper: alive (1 of 1 pods of deployment r28-rights-ops/r28-keeper are Ready)
         the finalizer ensures that it is kept
         its status: Synced is False (ReconcileError): secrets "o" is forbidden: unable to create new content in namespace r28-rights because it is being terminated
-        by hand     ask the keeper
-        strip       [loses data] remove this finalizer; orders are lost
+        possible steps:
+          by hand     ask the keeper
+          strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
     --- exit Some(0)
@@ -424,9 +433,10 @@ fn r28_a_controller_that_may_not_any_more() {
         the finalizer ensures that it is kept
         its ServiceAccount r28-rights-ops/r28-keeper cannot update or patch orders.r28-rights.example.com in namespace r28-rights
         its status: Synced is False (ReconcileError): secrets "o" is forbidden: unable to create new content in namespace r28-rights because it is being terminated
-        by hand     allow it to change orders.r28-rights.example.com in namespace r28-rights until the object is deleted: 'kubectl create role kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com -n r28-rights', then 'kubectl create rolebinding kubectl-finalize-r28-keeper-orders --role=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper -n r28-rights'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r28-keeper-orders -n r28-rights'
-        by hand     ask the keeper
-        strip       [loses data] remove this finalizer; orders are lost
+        possible steps:
+          by hand     allow it to change orders.r28-rights.example.com in namespace r28-rights until the object is deleted: 'kubectl create role kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com -n r28-rights', then 'kubectl create rolebinding kubectl-finalize-r28-keeper-orders --role=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper -n r28-rights'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r28-keeper-orders -n r28-rights'
+          by hand     ask the keeper
+          strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
     --- exit Some(0)
@@ -442,10 +452,11 @@ fn r28_a_controller_that_may_not_any_more() {
         its ServiceAccount r28-rights-ops/r28-keeper cannot update or patch orders.r28-rights.example.com in namespace r28-rights
         it tries to create an object in a namespace that is being deleted, which the API server refuses
         its status: Synced is False (ReconcileError): secrets "o" is forbidden: unable to create new content in namespace r28-rights because it is being terminated
-        by hand     allow it to change orders.r28-rights.example.com in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com', then 'kubectl create clusterrolebinding kubectl-finalize-r28-keeper-orders --clusterrole=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-r28-keeper-orders'
-        by hand     do the cleanup of the controller yourself, then remove the finalizer
-        by hand     ask the keeper
-        strip       [loses data] remove this finalizer; orders are lost
+        possible steps:
+          by hand     allow it to change orders.r28-rights.example.com in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com', then 'kubectl create clusterrolebinding kubectl-finalize-r28-keeper-orders --clusterrole=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-r28-keeper-orders'
+          by hand     do the cleanup of the controller yourself, then remove the finalizer
+          by hand     ask the keeper
+          strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
     --- exit Some(0)

@@ -56,7 +56,8 @@ fn r45_a_webhook_that_a_tenant_makes_time_out() {
         Post "https://127.0.0.1:PORT/?timeout=TIME": context deadline exceeded
         blocks the deletion of configmap r45-slow/slow
         has to be fixed before 1 other cause
-        by hand     find out why https://127.0.0.1:PORT does not respond to this request; it may respond to others, so finalize does not bypass it
+        possible steps:
+          by hand     find out why https://127.0.0.1:PORT does not respond to this request; it may respond to others, so finalize does not bypass it
       after that: configmap r45-slow/slow waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r45-slow is still held; nothing was changed
@@ -188,8 +189,11 @@ fn r45_another_object_without_a_namespace_stays_guarded() {
     });
     let ran = finalize(cluster, &[&target[..], &["--force-up-to=neutralise"]].concat());
     // Its other finalizer is removed during the run or after it.
-    let step = ran.stderr.lines().find(|line| line.starts_with("neutralise: "));
-    assert_text!(step.unwrap_or(&ran.text()), @"neutralise: bypass webhook volumes.example.com for persistentvolume/r45-stuck until the run ends, only for you, system:serviceaccount:kube-system:pv-protection-controller and the controllers that delete objects");
+    let step = ran
+        .stderr
+        .lines()
+        .find(|line| line.starts_with("taking step neutralise: "));
+    assert_text!(step.unwrap_or(&ran.text()), @"taking step neutralise: bypass webhook volumes.example.com for persistentvolume/r45-stuck until the run ends, only for you, system:serviceaccount:kube-system:pv-protection-controller and the controllers that delete objects");
     let changes = kubectl(
         cluster,
         &["get", "pv", "r45-other", "-o", "jsonpath={.metadata.finalizers}"],

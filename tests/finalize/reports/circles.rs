@@ -58,7 +58,8 @@ fn r21_an_object_that_owns_itself() {
     configmap r21/self has been Terminating for TIME: 1 cause holds it
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
         has to be fixed before 1 other cause
-        narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
+        possible steps:
+          narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
       hint: the next step is 'narrow': re-run with --force-up-to=narrow --namespace=r21 to allow it
     --- exit Some(0)
@@ -76,12 +77,14 @@ fn r21_an_object_that_owns_itself() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
         has to be fixed before 1 other cause
-        narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
+        possible steps:
+          narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
-    the deletion of SOME objects has not started yet
+    still to be deleted by the namespace controller: SOME objects
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");
@@ -91,7 +94,8 @@ fn r21_an_object_that_owns_itself() {
     configmap r21/self has been Terminating for TIME: 1 cause holds it
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
         has to be fixed before 1 other cause
-        narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
+        possible steps:
+          narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
     --- stderr
     error: configmap r21/self is still held; nothing was changed
@@ -102,7 +106,7 @@ fn r21_an_object_that_owns_itself() {
     assert_steps!(enough.expect(0), @"
     configmap r21/self is deleted
     --- stderr
-    narrow: set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
+    taking step narrow: set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -152,19 +156,22 @@ fn r21_a_circle_across_kinds() {
     * 5 objects own each other in a circle, and each waits for the next to be deleted: configmap r21-kinds/a -> order.r21-kinds.example.com r21-kinds/o -> configmap r21-kinds/b -> secret r21-kinds/s -> configmap r21-kinds/c -> configmap r21-kinds/a
         blocks the deletion of configmap r21-kinds/b, configmap r21-kinds/c, order.r21-kinds.example.com r21-kinds/o, secret r21-kinds/s
         has to be fixed before 5 other causes
-        narrow      set blockOwnerDeletion to false in the ownerReference of order.r21-kinds.example.com r21-kinds/o to configmap r21-kinds/a, so that the garbage collector can continue
+        possible steps:
+          narrow      set blockOwnerDeletion to false in the ownerReference of order.r21-kinds.example.com r21-kinds/o to configmap r21-kinds/a, so that the garbage collector can continue
     * configmap r21-kinds/leaf waits for an unknown controller to remove its finalizer example.com/cleanup
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * configmap r21-kinds/leaf waits for garbage collector in kube-controller-manager to remove its finalizer foregroundDeletion
         garbage collector in kube-controller-manager: alive (Lease kube-system/kube-controller-manager was last renewed TIME ago)
         the finalizer ensures that dependents with blockOwnerDeletion are deleted before their owner
         has to be fixed before 1 other cause
-        by hand     fix what holds its dependents with blockOwnerDeletion: a finalizer, a webhook, or a lost node
-        strip       [can leave objects behind] remove this finalizer; its dependents can stay Terminating, if their controller needs the owner
+        possible steps:
+          by hand     fix what holds its dependents with blockOwnerDeletion: a finalizer, a webhook, or a lost node
+          strip       [can leave objects behind] remove this finalizer; its dependents can stay Terminating, if their controller needs the owner
       after that: configmap r21-kinds/a is deleted in the foreground and waits for configmap r21-kinds/leaf, order.r21-kinds.example.com r21-kinds/o
       after that: configmap r21-kinds/b is deleted in the foreground and waits for secret r21-kinds/s
       after that: configmap r21-kinds/c is deleted in the foreground and waits for configmap r21-kinds/a
@@ -177,11 +184,14 @@ fn r21_a_circle_across_kinds() {
     let ran = finalize(cluster, &[&target[..], &["--force-up-to=strip"]].concat()).expect(0);
     // The garbage collector runs again. Sometimes it breaks the circle before finalize does.
     let steps = crate::snapshot::steps(&ran);
-    let steps: Vec<&str> = steps.lines().filter(|line| !line.starts_with("narrow: ")).collect();
+    let steps: Vec<&str> = steps
+        .lines()
+        .filter(|line| !line.starts_with("taking step narrow: "))
+        .collect();
     assert_text!(steps.join("\n"), @"
     configmap r21-kinds/a is deleted
     --- stderr
-    strip: configmap r21-kinds/leaf: remove example.com/cleanup
+    taking step strip: configmap r21-kinds/leaf: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -225,8 +235,9 @@ fn r21_a_circle_without_a_garbage_collector() {
         garbage collector in kube-controller-manager: dead (Lease kube-system/kube-controller-manager was last renewed TIME ago)
         blocks the deletion of configmap r21/m01, configmap r21/m02, configmap r21/m03, configmap r21/m04, configmap r21/m05 and 34 more
         has to be fixed before 40 other causes
-        by hand     start kube-controller-manager, whose garbage collector has to delete the objects
-        strip       [can leave objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner
+        possible steps:
+          by hand     start kube-controller-manager, whose garbage collector has to delete the objects
+          strip       [can leave objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner
       after that: configmap r21/m00 is deleted in the foreground and waits for configmap r21/m01
       after that: configmap r21/m01 is deleted in the foreground and waits for configmap r21/m02
       after that: configmap r21/m02 is deleted in the foreground and waits for configmap r21/m03

@@ -49,7 +49,8 @@ fn r20_a_policy_that_keeps_a_finalizer() {
         its message: User "anybody" cannot end a legal hold
         blocks the deletion of ingress.networking.k8s.io r20-policy/web
         has to be fixed before 1 other cause
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: ingress.networking.k8s.io r20-policy/web waits for an unknown controller to remove its finalizer example.com/legal-hold
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
@@ -144,7 +145,8 @@ fn r20_a_policy_whose_parameter_went_with_the_namespace() {
         its message: failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction
         blocks the deletion of service r20-param/kept
         has to be fixed before 1 other cause
-        by hand     parameter settings in namespace r20-param does not exist, so the binding denies every request: ask its owner to re-create the parameter, to set spec.paramRef.parameterNotFoundAction to Allow, or to exclude namespace r20-param in spec.matchResources (kubectl edit validatingadmissionpolicybinding/r20-param-hold)
+        possible steps:
+          by hand     parameter settings in namespace r20-param does not exist, so the binding denies every request: ask its owner to re-create the parameter, to set spec.paramRef.parameterNotFoundAction to Allow, or to exclude namespace r20-param in spec.matchResources (kubectl edit validatingadmissionpolicybinding/r20-param-hold)
       after that: service r20-param/kept waits for an unknown controller to remove its finalizer example.com/hold
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
@@ -199,10 +201,11 @@ fn r20_a_policy_behind_a_dead_webhook() {
         its message: User "anybody" cannot end a legal hold
         blocks the deletion of ingress.networking.k8s.io r20-behind/web
         has to be fixed before 1 other cause
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: ingress.networking.k8s.io r20-behind/web waits for an unknown controller to remove its finalizer example.com/legal-hold
     --- stderr
-    neutralise: bypass webhook r20-behind.example.com in namespace r20-behind until the run ends, only for you and the controllers that delete objects
+    taking step neutralise: bypass webhook r20-behind.example.com in namespace r20-behind until the run ends, only for you and the controllers that delete objects
     mutatingwebhookconfiguration.admissionregistration.k8s.io/r20-behind-webhook restored
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -245,10 +248,11 @@ fn r20_a_policy_that_keeps_the_finalizer_of_a_namespace() {
         its message: expression 'request.userInfo.username != 'admin' || object.spec.finalizers.exists(f, f == 'example.com/hold')' resulted in error: no such key: finalizers
         blocks the deletion of namespace/r20-spec
         has to be fixed before 1 other cause
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: spec.finalizers of the namespace contains example.com/hold, which the namespace controller does not remove
     --- stderr
-    strip: remove example.com/hold from spec.finalizers
+    taking step strip: remove example.com/hold from spec.finalizers
     Warning: The namespaces "r20-spec" is forbidden: ValidatingAdmissionPolicy 'r20-spec-hold' with binding 'r20-spec-hold' denied request: expression 'request.userInfo.username != 'admin' || object.spec.finalizers.exists(f, f == 'example.com/hold')' resulted in error: no such key: finalizers
     error: namespace/r20-spec is still held; nothing was changed
       hint: only the steps marked 'by hand' above help

@@ -70,11 +70,13 @@ fn r26_an_object_of_another_namespace_in_a_version_that_is_gone() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     * objects of relics.r26.example.com are stored in version v1alpha1, which its definition lacks: no namespace can be deleted
         request to convert CR from an invalid group/version: r26.example.com/v1alpha1
         blocks the deletion of namespace/r26
-        repair      add version v1alpha1 to relics.r26.example.com again, with storage: false
+        possible steps:
+          repair      add version v1alpha1 to relics.r26.example.com again, with storage: false
       hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
@@ -127,8 +129,9 @@ fn r27_the_namespace_controller_is_refused() {
     * the namespace controller is not allowed to delete configmaps
         the namespace controller in kube-controller-manager: state unknown (its requests are denied)
         it reports: configmaps is forbidden: User "system:serviceaccount:kube-system:namespace-controller" cannot deletecollection resource "configmaps" in API group "" in the namespace "refused"
-        by hand     grant system:serviceaccount:kube-system:namespace-controller permission to deletecollection configmaps: the ClusterRole system:controller:namespace-controller normally grants it, and kube-apiserver restores that role when it starts
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     grant system:serviceaccount:kube-system:namespace-controller permission to deletecollection configmaps: the ClusterRole system:controller:namespace-controller normally grants it, and kube-apiserver restores that role when it starts
+    still to be deleted by the namespace controller: SOME objects
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     "#);
@@ -166,8 +169,9 @@ fn r27_the_namespace_controller_is_refused() {
     * the namespace controller is not allowed to delete policies.tiered.example.io
         the namespace controller in kube-controller-manager: state unknown (its requests are denied)
         it reports: policies.tiered.example.io is forbidden: Operation on tiered policy is forbidden
-        by hand     grant system:serviceaccount:kube-system:namespace-controller permission to get, list, delete and deletecollection policies.tiered.example.io in that API
-        by hand     check whether the API server of tiered.example.io requires more permissions (Calico: get tiers.projectcalico.org; list and delete tier.networkpolicies.projectcalico.org)
+        possible steps:
+          by hand     grant system:serviceaccount:kube-system:namespace-controller permission to get, list, delete and deletecollection policies.tiered.example.io in that API
+          by hand     check whether the API server of tiered.example.io requires more permissions (Calico: get tiers.projectcalico.org; list and delete tier.networkpolicies.projectcalico.org)
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -217,7 +221,8 @@ fn r27_a_tenant_without_rights() {
     * you are not allowed to see what holds the namespace
         the namespace controller reports: Some resources are remaining: configmaps. has 1 resource instances
         the namespace controller reports: Some content in the namespace has finalizers remaining: example.com/cleanup in 1 resource instances
-        by hand     ask for the ClusterRole kubectl-finalize-look, then re-run; or ask a user who has it to run the same command
+        possible steps:
+          by hand     ask for the ClusterRole kubectl-finalize-look, then re-run; or ask a user who has it to run the same command
     --- stderr
     error: namespace/r27-tenant is still held; nothing was changed
       hint: only the steps marked 'by hand' above help

@@ -58,12 +58,13 @@ fn r25_past_its_grace_on_a_node_that_has_stopped_reporting() {
         the kubelet of node/r25-off-node: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
         blocks the deletion of pod r25-off/user
         has to be fixed before 1 other cause
-        by hand     repair node/r25-off-node, so that its kubelet reports again
-        repair      [loses data] taint node/r25-off-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r25-off) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r25-off/user); only if its machine is confirmed to be powered off (--powered-off=r25-off-node)
+        possible steps:
+          by hand     repair node/r25-off-node, so that its kubelet reports again
+          repair      [loses data] taint node/r25-off-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r25-off) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r25-off/user); only if its machine is confirmed to be powered off (--powered-off=r25-off-node)
       after that: persistentvolumeclaim r25-off/data is in use by pod user
       after that: pod r25-off/user is Terminating, but still uses persistentvolumeclaim r25-off/data
     --- stderr
-    evict-user: evict pod r25-off/user; no controller re-creates it, so finalize saves it first
+    taking step evict-user: evict pod r25-off/user; no controller re-creates it, so finalize saves it first
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     error: persistentvolumeclaim r25-off/data is still held
@@ -76,7 +77,7 @@ fn r25_past_its_grace_on_a_node_that_has_stopped_reporting() {
     persistentvolumeclaim r25-off/data is deleted
     --- stderr
     waiting TIME to see whether the kubelet of node/r25-off-node renews its Lease
-    repair: taint node/r25-off-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r25-off) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r25-off/user); only if its machine is confirmed to be powered off (--powered-off=r25-off-node)
+    taking step repair: taint node/r25-off-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r25-off) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r25-off/user); only if its machine is confirmed to be powered off (--powered-off=r25-off-node)
     node/r25-off-node untainted
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them

@@ -26,8 +26,9 @@ fn r22_a_lease_that_is_renewed() {
     * the kubelet of node/r22-node has not confirmed that its pods have stopped
         the kubelet of node/r22-node: alive (Ready is Unknown, but its kubelet renewed its Lease TIME ago)
         blocks the deletion of pod r22/stranded
-        by hand     check the kubelet log on node/r22-node: the kubelet is reporting, but has not confirmed that the pod has stopped
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     check the kubelet log on node/r22-node: the kubelet is reporting, but has not confirmed that the pod has stopped
+    still to be deleted by the namespace controller: SOME objects
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -70,12 +71,13 @@ fn r22_a_kubelet_whose_clock_is_behind() {
     * the kubelet of node/r22-clock-node has not confirmed that its pods have stopped
         the kubelet of node/r22-clock-node: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
         blocks the deletion of pod r22-clock/stranded
-        by hand     repair node/r22-clock-node, so that its kubelet reports again
-        repair      [loses data] taint node/r22-clock-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-clock) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-clock-node)
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     repair node/r22-clock-node, so that its kubelet reports again
+          repair      [loses data] taint node/r22-clock-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-clock) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-clock-node)
+    still to be deleted by the namespace controller: SOME objects
     --- stderr
     waiting TIME to see whether the kubelet of node/r22-clock-node renews its Lease
-    repair: taint node/r22-clock-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-clock) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-clock-node)
+    taking step repair: taint node/r22-clock-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-clock) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-clock-node)
     Warning: cannot taint node/r22-clock-node as out of service: its kubelet is reporting again (its Lease has changed): the machine is not powered off
     error: namespace/r22-clock is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -135,7 +137,7 @@ fn r22_the_taint_is_removed_when_the_kubelet_is_back() {
     namespace/r22-back is deleted
     --- stderr
     waiting TIME to see whether the kubelet of node/r22-back-node renews its Lease
-    repair: taint node/r22-back-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-back) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-back-node)
+    taking step repair: taint node/r22-back-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-back) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-back-node)
     Warning: node/r22-back-node untainted: its kubelet is reporting again (its Lease has changed): the machine is not powered off
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -169,7 +171,7 @@ fn r22_a_node_that_does_not_exist() {
     assert_text!(lines.collect::<Vec<_>>().join("\n"), @"
     namespace/r22-ghost has been Terminating for TIME: its deletion is in progress
     in progress: pod r22-ghost/stranded: its node does not exist, so the pod garbage collector deletes it
-    the deletion of SOME objects has not started yet
+    still to be deleted by the namespace controller: SOME objects
     ");
     kubectl(
         cluster,
@@ -219,9 +221,10 @@ fn r22_more_than_a_third_of_the_nodes() {
     * the kubelet of node/off-a has not confirmed that its pods have stopped
         the kubelet of node/off-a: state unknown (Ready is Unknown for TIME, it has no Lease)
         blocks the deletion of pod many/stranded
-        by hand     repair node/off-a, so that its kubelet reports again
-        by hand     cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     repair node/off-a, so that its kubelet reports again
+          by hand     cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes
+    still to be deleted by the namespace controller: SOME objects
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
@@ -253,14 +256,16 @@ fn r40_only_the_nodes_that_are_named() {
     * the kubelet of node/r40-a has not confirmed that its pods have stopped
         the kubelet of node/r40-a: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
         blocks the deletion of pod r40/on-r40-a
-        by hand     repair node/r40-a, so that its kubelet reports again
-        repair      [loses data] taint node/r40-a as out of service until the run ends, which force-deletes its 2 pods in 2 namespaces (r40, r40-other) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r40-other/neighbour); only if its machine is confirmed to be powered off (--powered-off=r40-a)
+        possible steps:
+          by hand     repair node/r40-a, so that its kubelet reports again
+          repair      [loses data] taint node/r40-a as out of service until the run ends, which force-deletes its 2 pods in 2 namespaces (r40, r40-other) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r40-other/neighbour); only if its machine is confirmed to be powered off (--powered-off=r40-a)
     * the kubelet of node/r40-b has not confirmed that its pods have stopped
         the kubelet of node/r40-b: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
         blocks the deletion of pod r40/on-r40-b
-        by hand     repair node/r40-b, so that its kubelet reports again
-        repair      [loses data] taint node/r40-b as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r40) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r40-b)
-    the deletion of SOME objects has not started yet
+        possible steps:
+          by hand     repair node/r40-b, so that its kubelet reports again
+          repair      [loses data] taint node/r40-b as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r40) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r40-b)
+    still to be deleted by the namespace controller: SOME objects
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=repair --powered-off=r40-a,r40-b: this loses data
     --- exit Some(0)

@@ -31,7 +31,8 @@ fn r30_yes_is_accepted() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: namespace/r30 is still held; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -81,8 +82,9 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-    strip: configmap r51/a: remove example.com/cleanup (dry run)
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+    taking step strip: configmap r51/a: remove example.com/cleanup (dry run)
     --- exit Some(0)
     ");
     wait_for("the deletion to be old enough", DEFAULT_TIMEOUT, || {
@@ -103,7 +105,8 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: namespace/r51 is still held; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -114,7 +117,7 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
     assert_steps!(apply(&["--yes", "--force-up-to=strip"]).expect(0), @"
     namespace/r51 is deleted
     --- stderr
-    strip: configmap r51/a: remove example.com/cleanup
+    taking step strip: configmap r51/a: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)
@@ -258,10 +261,11 @@ fn r51_knowledge_does_not_start_anything() {
         shop-operator: dead (deployment r51-victim/r51-keeper is scaled to 0)
         the finalizer ensures that the payment is cancelled
         its ServiceAccount r51-victim/default cannot update or patch configmaps in namespace r51-known
-        by hand     scale deployment r51-victim/r51-keeper to 1, if it is the controller: only your --knowledge file names it
-        by hand     ServiceAccount r51-victim/default needs permission to update or patch configmaps in namespace r51-known: give the pods of the controller a ServiceAccount of their own with this permission
-        by hand     start the controller; if the finalizer stays: bring shop-operator back; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-        strip       [leaves resources outside of the cluster] remove this finalizer; the payment stays open
+        possible steps:
+          by hand     scale deployment r51-victim/r51-keeper to 1, if it is the controller: only your --knowledge file names it
+          by hand     ServiceAccount r51-victim/default needs permission to update or patch configmaps in namespace r51-known: give the pods of the controller a ServiceAccount of their own with this permission
+          by hand     start the controller; if the finalizer stays: bring shop-operator back; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          strip       [leaves resources outside of the cluster] remove this finalizer; the payment stays open
     --- stderr
     error: namespace/r51-known is still held; nothing was changed
       hint: try the steps marked 'by hand' above first

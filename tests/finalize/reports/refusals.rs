@@ -49,7 +49,8 @@ fn r29_a_mutating_webhook_that_makes_every_change_invalid() {
         Kindboxes.r29-change.example.com "b" is invalid: spec.size: Invalid value: 4: spec.size in body should be less than or equal to 3
         webhook r29-change.example.com of mutatingwebhookconfiguration/r29-change-webhook can change the object before its validation
         has to be fixed before 1 other cause
-        by hand     ask the owner of mutatingwebhookconfiguration/r29-change-webhook to correct webhook r29-change.example.com, or to exclude namespace r29-change from it
+        possible steps:
+          by hand     ask the owner of mutatingwebhookconfiguration/r29-change-webhook to correct webhook r29-change.example.com, or to exclude namespace r29-change from it
       after that: boxe.r29-change.example.com r29-change/b waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r29-change is still held; nothing was changed
@@ -89,7 +90,8 @@ fn r29_a_mutating_webhook_that_writes_the_finalizer_back() {
     * a webhook or policy restores finalizer example.com/cleanup of configmap r29-back/a when it is removed
         possible source: webhook r29-back.example.com of mutatingwebhookconfiguration/r29-back-webhook
         has to be fixed before 1 other cause
-        by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
+        possible steps:
+          by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: configmap r29-back/a waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: configmap r29-back/a is still held; nothing was changed
@@ -123,7 +125,8 @@ fn r29_a_rule_that_refuses_every_change() {
         Kindcrates.r29-rule.example.com "c" is invalid: <nil>: Invalid value: crates are frozen
         the object violates the rule "!has(self.spec) || self.spec.size > 9" in the schema of customresourcedefinition/crates.r29-rule.example.com
         has to be fixed before 1 other cause
-        by hand     ask the owner of customresourcedefinition/crates.r29-rule.example.com to correct or remove this rule (x-kubernetes-validations)
+        possible steps:
+          by hand     ask the owner of customresourcedefinition/crates.r29-rule.example.com to correct or remove this rule (x-kubernetes-validations)
       after that: crate.r29-rule.example.com r29-rule/c waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: namespace/r29-rule is still held; nothing was changed
@@ -184,9 +187,9 @@ fn r29_a_configuration_that_is_written_back() {
         assert_steps!(ran, @"
         * webhook r29-gitops.example.com of validatingwebhookconfiguration/r29-gitops-webhook does not respond, so the API server refuses DELETE
             this run bypassed the webhook, but another user or controller has restored validatingwebhookconfiguration/r29-gitops-webhook (according to its managedFields: argocd-controller)
-            by hand     suspend the GitOps controller or operator that restores validatingwebhookconfiguration/r29-gitops-webhook, then re-run
+              by hand     suspend the GitOps controller or operator that restores validatingwebhookconfiguration/r29-gitops-webhook, then re-run
         --- stderr
-        neutralise: bypass webhook r29-gitops.example.com in namespace r29-gitops until the run ends, only for you and the controllers that delete objects
+        taking step neutralise: bypass webhook r29-gitops.example.com in namespace r29-gitops until the run ends, only for you and the controllers that delete objects
         validatingwebhookconfiguration.admissionregistration.k8s.io/r29-gitops-webhook not restored: another user or controller has changed matchConditions of r29-gitops.example.com since (according to its managedFields: argocd-controller)
         changed objects are saved in SAVED
           hint: 'kubectl finalize restore SAVED' restores them

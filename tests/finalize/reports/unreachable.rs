@@ -31,8 +31,9 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of configmap r23/a, order.r23.example.com r23/o
         has to be fixed before 2 other causes
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
       after that: configmap r23/a waits for an unknown controller to remove its finalizer example.com/cleanup
       after that: order.r23.example.com r23/o waits for an unknown controller to remove its finalizer example.com/cleanup
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
@@ -41,9 +42,9 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
     namespace/r23 is deleted
     --- stderr
-    neutralise: bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
-    strip: configmap r23/a: remove example.com/cleanup
-    strip: order.r23.example.com r23/o: remove example.com/cleanup
+    taking step neutralise: bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
+    taking step strip: configmap r23/a: remove example.com/cleanup
+    taking step strip: order.r23.example.com r23/o: remove example.com/cleanup
     validatingwebhookconfiguration.admissionregistration.k8s.io/r23-webhook restored
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -97,8 +98,9 @@ fn r23_a_dead_webhook_before_a_living_controller() {
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of invoice.r23-alive.example.com r23-alive/i
         has to be fixed before 1 other cause
-        by hand     restore service default/nope and its pods
-        neutralise  bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
+        possible steps:
+          by hand     restore service default/nope and its pods
+          neutralise  bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
       after that: invoice.r23-alive.example.com r23-alive/i waits for keeper to remove its finalizer example.com/cleanup
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
@@ -121,7 +123,7 @@ fn r23_a_dead_webhook_before_a_living_controller() {
         assert_steps!(ran.expect(0), @"
         namespace/r23-alive is deleted
         --- stderr
-        neutralise: bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
+        taking step neutralise: bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
         validatingwebhookconfiguration.admissionregistration.k8s.io/r23-alive-webhook restored
         changed objects are saved in SAVED
           hint: 'kubectl finalize restore SAVED' restores them

@@ -32,16 +32,18 @@ fn r27_a_secret_that_is_damaged_in_etcd() {
     namespace/damaged has been Terminating for TIME: 2 causes hold it
     * the API server cannot read the configmaps of namespace damaged from etcd
         no kind "ConfigMap" is registered for version "v9" in scheme "pkg/runtime/scheme.go:LINE"
-        by hand     restore only this entry of etcd from a backup: /registry/configmaps/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-        by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/configmaps/damaged/NAME'
-        by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
+        possible steps:
+          by hand     restore only this entry of etcd from a backup: /registry/configmaps/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/configmaps/damaged/NAME'
+          by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
+          finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
     * the API server cannot read the secrets of namespace damaged from etcd
         illegal base64 data at input byte 2
-        by hand     restore only this entry of etcd from a backup: /registry/secrets/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-        by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/damaged/NAME'
-        by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
+        possible steps:
+          by hand     restore only this entry of etcd from a backup: /registry/secrets/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/damaged/NAME'
+          by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
+          finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=configmaps,secrets: this can leave objects behind
     --- exit Some(0)
@@ -97,11 +99,12 @@ fn r27_an_encryption_key_that_is_lost() {
     namespace/keyless has been Terminating for TIME: 1 cause holds it
     * the API server cannot read the secrets of namespace keyless from etcd
         Internal error occurred: unable to transform key "/registry/secrets/keyless/s": invalid DATA
-        by hand     add the missing encryption key to the --encryption-provider-config file of every kube-apiserver, after the current one
-        by hand     restore only this entry of etcd from a backup: /registry/secrets/keyless/s (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-        by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/keyless/s'
-        by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
-        finalize    [can leave objects behind] remove the namespace although its secrets cannot be listed; any that exist stay in etcd (--leave-behind=secrets)
+        possible steps:
+          by hand     add the missing encryption key to the --encryption-provider-config file of every kube-apiserver, after the current one
+          by hand     restore only this entry of etcd from a backup: /registry/secrets/keyless/s (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
+          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/keyless/s'
+          by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
+          finalize    [can leave objects behind] remove the namespace although its secrets cannot be listed; any that exist stay in etcd (--leave-behind=secrets)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=secrets: this can leave objects behind
     --- exit Some(0)
@@ -151,8 +154,8 @@ fn r44_objects_that_nest_too_deep() {
     namespace/r44 is deleted
     --- stderr
     Warning: cannot read spec of well.r44.example.com r44/deep: it is nested too deeply
-    strip: role.rbac.authorization.k8s.io r44/held: remove example.com/cleanup
-    strip: well.r44.example.com r44/deep: remove example.com/cleanup
+    taking step strip: role.rbac.authorization.k8s.io r44/held: remove example.com/cleanup
+    taking step strip: well.r44.example.com r44/deep: remove example.com/cleanup
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     --- exit Some(0)

@@ -48,7 +48,8 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
         the server could not find the requested resource
         blocks the deletion of configmap r31-up/a
         has to be fixed before 1 other cause
-        by hand     find out why https://127.0.0.1:PORT returns this response; it is up, so finalize does not bypass it
+        possible steps:
+          by hand     find out why https://127.0.0.1:PORT returns this response; it is up, so finalize does not bypass it
       after that: configmap r31-up/a waits for an unknown controller to remove its finalizer example.com/cleanup
     --- stderr
     error: configmap r31-up/a is still held; nothing was changed
@@ -69,8 +70,9 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
         Post "https://127.0.0.1:PORT/?timeout=TIME": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time DATE is after DATE
         blocks the deletion of configmap r31-up/a
         has to be fixed before 1 other cause
-        by hand     renew the certificate of https://127.0.0.1:PORT, or correct the caBundle of the webhook
-        neutralise  bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
+        possible steps:
+          by hand     renew the certificate of https://127.0.0.1:PORT, or correct the caBundle of the webhook
+          neutralise  bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
       after that: configmap r31-up/a waits for an unknown controller to remove its finalizer example.com/cleanup
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise --namespace=r31-up to allow it
     --- exit Some(0)
@@ -79,8 +81,8 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
     assert_steps!(ran.expect(0), @"
     configmap r31-up/a is deleted
     --- stderr
-    neutralise: bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
-    strip: configmap r31-up/a: remove example.com/cleanup
+    taking step neutralise: bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
+    taking step strip: configmap r31-up/a: remove example.com/cleanup
     validatingwebhookconfiguration.admissionregistration.k8s.io/r31-up-webhook restored
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
@@ -121,7 +123,8 @@ fn r31_no_warning_of_a_version_that_is_not_needed() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
-        strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+        possible steps:
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       after that: configmap r31-kinds/owner is deleted in the foreground and waits for configmap r31-kinds/owned
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r31-kinds: this can leave objects behind
     --- exit Some(0)
@@ -152,11 +155,13 @@ fn r31_what_stays_in_the_cluster() {
     * pod r31-stays/reader uses persistentvolumeclaim r31-stays/data
         blocks the deletion of persistentvolumeclaim r31-stays/data
         has to be fixed before 1 other cause
-        evict-user  evict pod r31-stays/reader; no controller re-creates it, so finalize saves it first
+        possible steps:
+          evict-user  evict pod r31-stays/reader; no controller re-creates it, so finalize saves it first
     * pod r31-stays/user uses persistentvolumeclaim r31-stays/data
         blocks the deletion of persistentvolumeclaim r31-stays/data
         has to be fixed before 1 other cause
-        evict-user  evict pod r31-stays/user; no controller re-creates it, so finalize saves it first
+        possible steps:
+          evict-user  evict pod r31-stays/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim r31-stays/data is in use by pod reader, pod user
       hint: the next step is 'evict-user': re-run with --force-up-to=evict-user --namespace=r31-stays to allow it
     --- exit Some(0)

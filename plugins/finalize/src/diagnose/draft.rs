@@ -11,7 +11,7 @@ use upkeep::{
     ui::list,
 };
 
-use super::{ASK_TO_READ, Cause, CauseKey, Diagnosis, Lookup, State};
+use super::{ASK_TO_READ, Cause, CauseKey, Diagnosis, Lookup, NotStarted, State};
 use crate::{
     facts::{ApiFailure, Item, Key, Object, Query},
     remedy::{Fix, Remedy},
@@ -24,8 +24,7 @@ const FORBIDDEN: usize = 5;
 pub struct Draft {
     pub causes: BTreeMap<CauseKey, Cause>,
     pub progressing: Vec<(ObjRef, String)>,
-    pub not_started: usize,
-    pub first_not_started: Option<Box<ObjRef>>,
+    pub not_started: NotStarted,
     pub notes: Vec<Finding>,
     /// Resources that may have more objects than could be listed.
     pub unlisted: BTreeSet<String>,
@@ -143,7 +142,6 @@ impl Draft {
             causes,
             progressing: self.progressing,
             not_started: self.not_started,
-            first_not_started: self.first_not_started,
             notes: self.notes,
         }
     }

@@ -23,7 +23,7 @@ pub use self::{
     namespace::disarmed,
     rules::{backend_state, by_hand_in_storage, is_unreadable, version_gone, webhook_configurations},
 };
-use crate::facts::ApiFailure;
+use crate::facts::{ApiFailure, Item};
 
 /// For users without read access (docs/rbac/finalize-look.yaml).
 pub const ASK_TO_READ: &str = "ask for the ClusterRole kubectl-finalize-look";
@@ -37,12 +37,24 @@ pub struct Diagnosis {
     pub causes: Vec<Cause>,
     /// Deletions that need nothing but time, with the reason.
     pub progressing: Vec<(ObjRef, String)>,
-    /// Objects of the namespace whose deletion was not requested yet.
-    pub not_started: usize,
-    /// One of them, as an example.
-    pub first_not_started: Option<Box<ObjRef>>,
+    pub not_started: NotStarted,
     /// Other facts for the user, and what could not be read.
     pub notes: Vec<Finding>,
+}
+
+/// The objects of a namespace whose deletion was not requested yet.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct NotStarted {
+    pub count: usize,
+    /// The example that the output names.
+    pub first: Option<Box<ObjRef>>,
+}
+
+impl NotStarted {
+    fn add(&mut self, item: Item<'_>) {
+        self.count += 1;
+        self.first.get_or_insert_with(|| Box::new(item.reference()));
+    }
 }
 
 /// Of the target.

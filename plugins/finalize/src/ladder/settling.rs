@@ -59,7 +59,7 @@ pub fn may_still_help(force: Force, attempts: &[Attempt], now: Timestamp) -> boo
 /// Whether the target as a whole needs a moment: its deletion was just requested, or a change was just made.
 pub fn is_settling(diagnosis: &Diagnosis, attempts: &[Attempt], now: Timestamp) -> bool {
     let seconds = |attempt: &Attempt| {
-        let is_bypassed = attempt.step.fix.is_temporary() && diagnosis.not_started > 0;
+        let is_bypassed = attempt.step.fix.is_temporary() && diagnosis.not_started.count > 0;
         if is_bypassed { AWAITED } else { SETTLES }
     };
     is_young(diagnosis) || attempts.iter().any(|attempt| attempt.is_recent(now, seconds(attempt)))

@@ -65,6 +65,9 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec
             lines.push(format!("    {} {others}", styles.dim("has to be fixed before")));
         }
     }
+    if !cause.remedies.is_empty() {
+        lines.push(format!("    {}", styles.dim("possible steps:")));
+    }
     lines.extend(cause.remedies.iter().map(|remedy| {
         // A repaired controller helps all of them.
         let each = match &remedy.fix {
@@ -129,7 +132,7 @@ fn of_remedy(remedy: &Remedy, styles: &Styles) -> String {
         Some(right) => styles.warn(&format!(" (you are not allowed to {})", escape(right))),
     };
     format!(
-        "    {}{risk} {}{leaves}{stays}{missing}",
+        "      {}{risk} {}{leaves}{stays}{missing}",
         styles.accent(&format!("{force:<11}")),
         escape(&remedy.text)
     )

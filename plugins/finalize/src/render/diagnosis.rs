@@ -101,13 +101,15 @@ fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, styles: &Styl
     for (object, why) in diagnosis.progressing.iter().take(SHOWN) {
         lines.push(format!("{label} {}: {}", escape(&object.to_string()), escape(why)));
     }
-    if let Some(first) = &diagnosis.first_not_started {
-        let others = match diagnosis.not_started.saturating_sub(1) {
+    if let Some(first) = &diagnosis.not_started.first {
+        let others = match diagnosis.not_started.count.saturating_sub(1) {
             0 => String::new(),
             others => format!(" and {}", plural(others, "other object")),
         };
         let first = escape(&first.to_string());
-        lines.push(format!("the deletion of {first}{others} has not started yet"));
+        lines.push(format!(
+            "still to be deleted by the namespace controller: {first}{others}"
+        ));
     }
     lines.join("\n")
 }

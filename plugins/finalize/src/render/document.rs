@@ -84,7 +84,7 @@ impl<'a> Document<'a> {
             terminating_for,
             causes: &diagnosis.causes,
             progressing: progressing.map(|(object, why)| Progressing { object, why }).collect(),
-            not_started: diagnosis.not_started,
+            not_started: diagnosis.not_started.count,
             findings: &diagnosis.notes,
             dry_run: "none",
             saved: None,

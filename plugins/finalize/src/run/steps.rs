@@ -27,9 +27,13 @@ const SHOWN: usize = 10;
 /// How many of them a question names.
 const NAMED: usize = 3;
 
+fn taking(step: &Step, how: &str) -> String {
+    format!("taking step {}: {}{how}", step.force.name(), escape(&step.title()))
+}
+
 pub fn announce(ui: &Ui, steps: &[Step], how: &str) {
     for step in steps.iter().take(SHOWN) {
-        ui.paragraph(&format!("{}: {}{how}", step.force.name(), escape(&step.title())));
+        ui.paragraph(&taking(step, how));
     }
     if steps.len() > SHOWN {
         ui.status(&format!("... and {} more", steps.len() - SHOWN));
@@ -74,8 +78,7 @@ pub async fn dry_run(ui: &Ui, steps: Vec<Step>, actions: &Actions<'_>) -> Stop {
         let title = step.title();
         let outcome = match tried {
             Ok(_) => {
-                let (force, title) = (step.force.name(), escape(&title));
-                ui.status(&format!("{force}: {title} (server dry run)"));
+                ui.status(&taking(&step, " (server dry run)"));
                 Outcome::Done
             }
             Err(ActionError { error, .. }) => {

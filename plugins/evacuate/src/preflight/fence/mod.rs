@@ -127,8 +127,8 @@ impl Fences {
         let removed = match unplanned {
             0 => plural(pods.len(), "pod"),
             _ => format!(
-                "{} (including {unplanned} that a drain would skip)",
-                plural(pods.len(), "pod")
+                "{} (plus {unplanned} that kubectl drain would ignore, such as DaemonSet pods)",
+                plural(pods.len() - unplanned, "pod")
             ),
         };
         let detached = |verb: &str| match attached.len() {
@@ -143,7 +143,7 @@ impl Fences {
                 detached("detaches")
             ),
             _ => format!(
-                "sets the taint node.kubernetes.io/out-of-service to remove {removed}{}, and then removes the taint",
+                "uses the taint node.kubernetes.io/out-of-service to remove {removed}{}, and then removes the taint",
                 detached("detach")
             ),
         };

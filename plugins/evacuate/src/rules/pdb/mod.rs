@@ -212,7 +212,7 @@ fn never(budget: &Budget, count: &Count<'_>, expected: usize, settled: bool) -> 
             Cure::Words("widen its selector to all pods of these controllers, or set minAvailable to a number".into()),
         ),
         (1, 1) => (
-            format!("{stated} needs the only pod that the budget selects"),
+            format!("the budget has {stated} and selects only one pod"),
             Cure::MorePods,
         ),
         (total, desired) if total == desired => (

@@ -44,10 +44,7 @@ impl<'a> Content<'a> {
             if item.is_deleting() {
                 rules::judge(lookup, draft, *item);
             } else if is_waiting || !is_among(&mut tried, *item, TRIED) || !refused(lookup, draft, *item) {
-                draft.not_started += 1;
-                draft
-                    .first_not_started
-                    .get_or_insert_with(|| Box::new(item.reference()));
+                draft.not_started.add(*item);
             }
         }
     }
@@ -128,6 +125,6 @@ mod tests {
         let with_pod = living().with("pods", json!({"metadata": {"name": "web"}, "spec": {"containers": []}}));
         // Pods first: the ConfigMap has time.
         let diagnosis = with_pod.refuses("delete configmaps", 403, denial).diagnose();
-        assert_eq!((diagnosis.causes.len(), diagnosis.not_started), (0, 2));
+        assert_eq!((diagnosis.causes.len(), diagnosis.not_started.count), (0, 2));
     }
 }
