@@ -17,9 +17,10 @@ pub struct Writer<'a>(&'a TestHost, Live);
 
 impl<'a> Writer<'a> {
     pub fn start(host: &'a TestHost) -> Self {
-        let mut writer = Live::start(host.command(&["sh", "-c", include_str!("writer.sh")]));
-        writer.wait_for("started");
-        Self(host, writer)
+        Self(
+            host,
+            Live::start(host.command(&["sh", "-c", include_str!("writer.sh")])),
+        )
     }
 
     /// Fails if another program has undone one of its changes.

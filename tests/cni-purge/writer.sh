@@ -1,8 +1,6 @@
-# Has the name of kube-proxy, and changes rules all the time, until the file /run/stop exists. It fails if another program
-# has deleted or restored what it has changed.
+# Changes rules all the time, as kube-proxy does, until the file /run/stop exists. It fails if another program has deleted or
+# restored what it has changed.
 set -e
-printf kube-proxy >/proc/self/comm
-echo started
 chain=KUBE-SVC-WRITERWRITERWRIT
 until [ -e /run/stop ]; do
 	for program in iptables-nft iptables-legacy; do

@@ -172,9 +172,11 @@ fn services(local: &Local, target: &Target<'_>, own: &[&Claim], others: &[&Claim
     let has_rules = chains.any(|chain| chain.name == "KUBE-SERVICES")
         || local.nft.iter().any(|table| table.name == "kube-proxy")
         || local.links.iter().any(|link| link.name == "kube-ipvs0");
-    // Its rules stay when it is deleted, and then lead to old pods.
+    // Its rules stay when it is deleted, and then lead to old pods. That does no harm where no pod runs, as after
+    // `kubeadm reset`.
+    let has_pods = local.runtime.sandboxes.iter().any(|sandbox| sandbox.is_ready);
     let is_proxy = |process: &Process| PROXIES.iter().any(|name| process.name.starts_with(name));
-    let has_proxy = has_rules && local.processes.iter().any(is_proxy);
+    let has_proxy = has_rules && (!has_pods || local.processes.iter().any(is_proxy));
     let is_needed = own.iter().any(replaces_proxy) && !others.iter().any(replaces_proxy);
     (is_needed && !has_proxy).then(|| {
         let title = &target.entry.title;

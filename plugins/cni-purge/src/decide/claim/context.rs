@@ -161,11 +161,6 @@ fn is_on(local: &Local, entry: &Entry) -> bool {
         })
 }
 
-/// Whether the first plugin of a configuration connects pods. That of the shim does not.
-pub fn connects(plugin: Option<&String>) -> bool {
-    plugin.is_some_and(|plugin| plugin != "loopback")
-}
-
 /// Whether one of the patterns matches the whole name.
 pub fn any(patterns: &[Pattern], name: &str) -> bool {
     patterns.iter().any(|pattern| pattern.matches(name))

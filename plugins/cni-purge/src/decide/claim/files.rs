@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, path::Path};
 use wildmatch::WildMatch;
 
 use super::{
-    context::{Context, any, connects, file_name},
+    context::{Context, any, file_name},
     finds::{Evidence, Finds, describe},
 };
 use crate::{
@@ -38,7 +38,9 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
             let mut files = entry.files.iter();
             files.any(|pattern| covers(pattern, path)) || is_in_configs && any(&entry.configs, name)
         });
-        if let (Some(owner), Some(config)) = (owners.first(), other_user(context, path)) {
+        if let Some(owner) = owners.first()
+            && let Some(config) = other_user(context, path, owner)
+        {
             let why = format!("the CNI configuration {} reserves addresses there", config.path);
             finds.doubt(owner, Evidence::Common, describe(&item()), why);
         } else if !owners.is_empty() {
@@ -50,14 +52,17 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
     }
 }
 
-/// The configuration of an unknown CNI that uses this folder of the plugin `host-local`. The folder has the name of the
-/// network, and the successor of a CNI can keep that name.
-fn other_user<'a>(context: &Context<'a>, path: &str) -> Option<&'a Config> {
+/// The configuration of another CNI than `owner` that uses this folder of the plugin `host-local`. The folder has the name
+/// of the network, and the successor of a CNI can keep that name.
+fn other_user<'a>(context: &Context<'a>, path: &str, owner: &Entry) -> Option<&'a Config> {
     let network = path.strip_prefix("/var/lib/cni/networks/")?;
     context.local.configs.iter().find(|config| {
+        let mut ipams = config.plugins.iter().filter_map(|plugin| plugin.ipam.as_deref());
         config.network == network
-            && connects(config.plugins.first().map(|plugin| &plugin.kind))
-            && config_owners(context, config).is_empty()
+            && ipams.any(|ipam| ipam == "host-local")
+            && config_owners(context, config)
+                .iter()
+                .all(|entry| entry.name != owner.name)
     })
 }
 

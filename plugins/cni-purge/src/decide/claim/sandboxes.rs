@@ -7,7 +7,7 @@ use std::{
 
 use ipnet::IpNet;
 
-use super::context::{Context, connects};
+use super::context::Context;
 use crate::{
     catalogue::{Entry, Role},
     facts::{CachedResult, Local},
@@ -101,7 +101,9 @@ fn cni<'a>(context: &Context<'a>, result: &CachedResult) -> Option<&'a str> {
 /// do not save them, and kube-router has none of its own. Others use the name of Calico with the plugin `ptp`.
 fn writer<'a>(context: &Context<'a>, result: &CachedResult) -> Option<&'a Entry> {
     let callers = context.owners(|entry| result.plugins.iter().any(|plugin| entry.plugins.contains(plugin)));
-    let is_open = |entry: &Entry| entry.plugins.is_empty() || !connects(result.plugins.first());
+    // The shim has the name of the network that it replaces.
+    let is_unknown = result.plugins.first().is_none_or(|plugin| plugin == "loopback");
+    let is_open = |entry: &Entry| is_unknown || entry.plugins.is_empty();
     let owners = match callers.is_empty() {
         true => context.owners(|entry| is_open(entry) && context.uses_network(entry, &result.network)),
         false => callers,

@@ -212,7 +212,13 @@ fn services_need_kube_proxy() {
     };
     let mut local = node();
     local.filters = vec![program];
-    // A deleted kube-proxy leaves its rules.
+    // A deleted kube-proxy leaves its rules. Only pods need more.
+    assert!(said(&local, "calico", Mode::NodesOnly).is_empty());
+    local.runtime.sandboxes = vec![Sandbox {
+        is_ready: true,
+        is_on_host_network: Some(true),
+        ..Sandbox::default()
+    }];
     assert_eq!(said(&local, "calico", Mode::NodesOnly).len(), 1);
     local.processes = vec![Process {
         name: "kube-proxy".to_owned(),

@@ -165,26 +165,28 @@ fn only_existing_sandboxes_count() {
 #[test]
 fn another_cni_can_use_the_network_name_of_calico() {
     const NETWORK: &str = "k8s-pod-network";
-    let files = ["/var/lib/calico", "/var/lib/cni/networks/k8s-pod-network"];
-    let mut local = local(&files, vec![config("10-ptp.conflist", NETWORK, &["ptp", "portmap"])]);
-    let (claims, doubts) = sorted(&local, &cluster(&[]));
-    assert_eq!(claims, ["calico: file /var/lib/calico"]);
-    assert_eq!(
-        doubts,
-        [
-            "calico: file /var/lib/cni/networks/k8s-pod-network: the CNI configuration /etc/cni/net.d/10-ptp.conflist \
-          reserves addresses there"
-        ]
-    );
-    // The shim has that name as well.
-    local.configs = vec![config("+kubectl-upkeep.conflist", NETWORK, &["loopback", "portmap"])];
-    assert_eq!(sorted(&local, &cluster(&[])).0.len(), 2);
+    const FOLDER: &str = "/var/lib/cni/networks/k8s-pod-network";
+    let (cluster, catalogue) = (cluster(&[]), Catalogue::built_in().unwrap());
+    let mut local = local(&["/var/lib/calico", FOLDER], Vec::new());
+    for (file, plugin, ipam, stays) in [
+        ("10-containerd-net.conflist", "ptp", Some("host-local"), true),
+        ("10-unknown.conflist", "bridge", Some("host-local"), true),
+        ("10-calico.conflist", "calico", Some("host-local"), false),
+        ("+kubectl-upkeep.conflist", "loopback", None, false),
+    ] {
+        local.configs = vec![config(file, NETWORK, &[plugin])];
+        local.configs[0].plugins[0].ipam = ipam.map(str::to_owned);
+        let (claims, doubts) = claims(&local, &cluster, &catalogue);
+        let is_claimed = claims.iter().any(|claim| describe(&claim.item).ends_with(FOLDER));
+        let why = format!("the CNI configuration /etc/cni/net.d/{file} reserves addresses there");
+        let is_explained = doubts.iter().any(|doubt| doubt.why == why);
+        assert_eq!((is_claimed, is_explained), (!stays, stays), "{file}");
+    }
 
     local.runtime.sandboxes = vec![Sandbox {
         id: "a".to_owned(),
         ..Sandbox::default()
     }];
-    let (cluster, catalogue) = (cluster(&[]), Catalogue::built_in().unwrap());
     for (plugins, is_calico) in [(&["ptp", "portmap"][..], false), (&["calico"], true), (&[], true)] {
         local.cache = vec![CachedResult {
             network: NETWORK.to_owned(),

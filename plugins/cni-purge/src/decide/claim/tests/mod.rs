@@ -23,7 +23,7 @@ pub const CATALOGUE: &str = r"
   plugins: [calico, calico-ipam]
   networks: [k8s-pod-network]
   configs: ['10-calico\.conflist', calico-kubeconfig]
-  files: [/var/lib/calico, /var/lib/cni/networks/k8s-pod-network]
+  files: [/var/lib/calico]
   links:
     - {name: 'cali[0-9a-f]{11}', kind: veth}
     - {name: 'vxlan\.calico', kind: vxlan, settings: {id: '4096'}}
