@@ -13,7 +13,7 @@ fn explain_finalizers_that_are_known() {
         "customresourcecleanup.apiextensions.k8s.io",
         "service.kubernetes.io/load-balancer-cleanup",
         "networking.gke.io/ingress-finalizer",
-        "onepassword.com/finalizer.secret",
+        "tigera.io/eck-cleanup",
         "velero.io/volume-snapshot-content-protect-finalizer",
     ];
     let told = names.map(|name| offline(&["explain", name]).expect(0).stdout);
@@ -79,17 +79,18 @@ fn explain_finalizers_that_are_known() {
                    if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
       source       https://github.com/kubernetes/ingress-gce/blob/master/pkg/controller/controller.go (EnsureDeleteV1Finalizers)
                    read in the source code of v1.41.1 on 2026-12-23
-    onepassword.com/finalizer.secret
-      on           OnePasswordItem, Deployment
-      removed by   1Password operator
-      ensures      that the Secret of the item is deleted with it
-      if stripped  nothing is lost: garbage collection deletes the Secret anyway
+    tigera.io/eck-cleanup
+      on           LogStorage
+      removed by   tigera-operator (usually in tigera-operator)
+      ensures      that Elasticsearch is deleted before its LogStorage
+      if stripped  no difference: garbage collection deletes Elasticsearch anyway
       risk         bookkeeping: nothing, or a record is wrong
-      recommended  start the controller
-                   if the finalizer stays: remove the finalizer, if the object is a Deployment without 1Password annotations
+      recommended  before the controller runs: back up the logs in Elasticsearch
+                   start the controller
+                   if the finalizer stays: check that the Elasticsearch object is deleted
                    if the controller no longer exists: remove the finalizer
-      source       https://github.com/1Password/onepassword-operator/blob/main/internal/controller/onepassworditem_controller.go (cleanupKubernetesSecret)
-                   read in the source code of v1.12.0 on 2026-12-23
+      source       https://github.com/tigera/operator/blob/master/pkg/controller/logstorage/elastic/elastic_controller.go (handleLogStorageFinalizer)
+                   read in the source code of master on 2026-12-23
     velero.io/volume-snapshot-content-protect-finalizer
       on           VolumeSnapshotContent
       removed by   node-agent of velero 1.13 or older (usually in velero, openshift-adp); nothing removes it since v1.14
