@@ -161,7 +161,6 @@ fn only_existing_sandboxes_count() {
     assert_eq!(counts(&local), None);
 }
 
-/// The examples of CNI use the same name.
 #[test]
 fn another_cni_can_use_the_network_name_of_calico() {
     const NETWORK: &str = "k8s-pod-network";
@@ -199,6 +198,7 @@ fn another_cni_can_use_the_network_name_of_calico() {
     }
 }
 
+/// The examples of CNI use the same name.
 #[test]
 fn the_network_of_kube_router_is_not_enough() {
     let mut local = local(&[], Vec::new());
