@@ -10,7 +10,8 @@
 //! the median. Drain mostly sleeps, so it runs once. Arguments select scenarios; without arguments all run.
 //!
 //! `UPKEEP_BEFORE` is a folder with the plugins of another version. They run in turn with the current ones, and drain
-//! is left out. `UPKEEP_TIMES` changes the number of measurements.
+//! is left out. `UPKEEP_TIMES` changes the number of measurements. An argument like `110=15` changes it for one scenario
+//! of `kubectl evacuate`.
 // The output is for people, and a failure ends the program.
 #![allow(clippy::print_stdout, clippy::print_stderr, clippy::expect_used)]
 
@@ -45,7 +46,8 @@ fn main() {
         floor::empty(args);
         return;
     }
-    let wanted = |name: &str| chosen.is_empty() || chosen.iter().any(|c| c == name);
+    let chosen: Vec<(&str, Option<usize>)> = chosen.iter().map(|argument| scenario(argument)).collect();
+    let wanted = |name: &str| chosen.is_empty() || chosen.iter().any(|(c, _)| *c == name);
     let evacuate = PathBuf::from("target/release/kubectl-evacuate");
     let finalize = PathBuf::from("target/release/kubectl-finalize");
     let etcd_status = PathBuf::from("target/release/kubectl-etcd_status");
@@ -77,7 +79,7 @@ fn main() {
         stuck::stuck(&finalize, before(&finalize).as_deref());
         println!();
     }
-    if !chosen.is_empty() && chosen.iter().all(|c| SEPARATE.contains(&c.as_str())) {
+    if !chosen.is_empty() && chosen.iter().all(|(c, _)| SEPARATE.contains(c)) {
         return;
     }
     let cluster = Cluster::start(Options {
@@ -98,7 +100,10 @@ fn main() {
             return;
         }
         let run = |tool: Tool| Round::new(&cluster, name, &load).run(tool);
-        let times = asked.unwrap_or(if load.nodes * load.pods > 2_000 { 1 } else { TIMES });
+        let own = chosen.iter().find_map(|(c, times)| times.filter(|_| *c == name));
+        let times = own
+            .or(asked)
+            .unwrap_or(if load.nodes * load.pods > 2_000 { 1 } else { TIMES });
         let mut drain = None;
         let mut taken: Vec<(Tool, Vec<Taken>)> = tools.iter().map(|tool| (*tool, Vec::new())).collect();
         for turn in 0..times {
@@ -168,15 +173,23 @@ fn main() {
         load("10 nodes x 110 pods x 2 s, --parallel 10", 10, 110, None),
         &all,
     );
+    bench("5000", load("5000 pods x 2 s on one node", 1, 5_000, None), &ours);
     // Without the loop: it has no limit for all nodes together, so it overloads the server, and requests time out.
     bench(
         "100-nodes",
         load("100 nodes x 110 pods x 2 s, --parallel 100", 100, 110, None),
         &ours,
     );
-    bench("5000", load("5000 pods x 2 s on one node", 1, 5_000, None), &ours);
     println!();
     println!("fixed calculation after: {} ms", fixed_loop().as_millis());
+}
+
+/// The name in an argument, and the number of measurements if it has one: `110` or `110=15`.
+fn scenario(argument: &str) -> (&str, Option<usize>) {
+    match argument.split_once('=') {
+        Some((name, times)) => (name, Some(times.parse().expect("a number follows the ="))),
+        None => (argument, None),
+    }
 }
 
 /// The current speed of the machine: the duration of a fixed calculation.
