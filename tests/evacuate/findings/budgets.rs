@@ -80,7 +80,7 @@ pub fn budgets(cluster: &Cluster) {
     budget/pdb/part (maxUnavailable 1) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 1
     budget/pdb/stale (minAvailable 1) needs 0 healthy pods and has 0: it allows 0 disruptions now, and this run needs 1
     error: refused to evacuate pdb-a; nothing was changed
-    node/pdb-a: 7 pods leave (3 cannot leave now)
+    node/pdb-a: 4 pods leave, 3 cannot leave now
     pdb   failed-0   blocked   failed   30s   fits on 1 node
     pdb   lost   evict   30s   not replaced: its ReplicaSet no longer exists
     pdb   more-0   blocked   more   30s   fits on 1 node

@@ -195,7 +195,7 @@ pub fn lost(cluster: &Cluster) {
     Note: the run takes at most 30s (the longest grace period, of pod lost/one)
     --- exit Some(0)
     --- stderr
-    node/lost-a: 4 pods leave (1 cannot leave now)
+    node/lost-a: 3 pods leave, 1 cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     lost   agent   refused   30s   not replaced: its DaemonSet runs one pod per node
     lost   one   evict   30s   not replaced: its ReplicaSet no longer exists

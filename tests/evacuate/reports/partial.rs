@@ -255,7 +255,7 @@ fn r13_pods_that_cannot_leave_now_are_counted_once() {
     let ran = place.evacuate(&["--dry-run=client"]).expect(3);
     assert_run!(ran, @"
     --- stderr
-    node/r13-a: 2 pods leave (1 cannot leave now)
+    node/r13-a: 1 pod leaves, 1 cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r13   alone   refused   30s   not replaced: it has no controller
     r13   db-0   evict   30s   fits on 1 node

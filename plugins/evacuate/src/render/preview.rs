@@ -56,11 +56,12 @@ pub fn show(ui: &Ui, preview: &Preview) {
 }
 
 fn leaving(going: usize, stuck: usize) -> String {
-    let leave = if going == 1 { "leaves" } else { "leave" };
-    match stuck {
-        0 => format!("{} {leave}", plural(going, "pod")),
-        _ if stuck == going => format!("{} cannot leave now", plural(going, "pod")),
-        _ => format!("{} {leave} ({stuck} cannot leave now)", plural(going, "pod")),
+    let free = going.saturating_sub(stuck);
+    let leave = if free == 1 { "leaves" } else { "leave" };
+    match (free, stuck) {
+        (_, 0) => format!("{} {leave}", plural(free, "pod")),
+        (0, _) => format!("{} cannot leave now", plural(stuck, "pod")),
+        _ => format!("{} {leave}, {stuck} cannot leave now", plural(free, "pod")),
     }
 }
 
