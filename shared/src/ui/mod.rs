@@ -4,6 +4,7 @@
 //! here: only line breaks, tabs and the colours of [`Styles`] pass. So a missing `escape` cannot move the cursor,
 //! change the window title or hide a line.
 
+mod findings;
 mod live;
 mod shell;
 mod sink;
@@ -22,6 +23,7 @@ use std::io::{BufRead, IsTerminal};
 use std::sync::Arc;
 
 use crate::error::{Error, Result};
+use crate::report::Severity;
 use sink::{Out, Sinks, WriteFault};
 
 /// The printer. Clones share everything.
@@ -115,17 +117,17 @@ impl Ui {
 
     /// Prints `Warning: TEXT` to stderr.
     pub fn warning(&self, text: &str) {
-        self.paragraph(&format!("{} {text}", self.styles().warn("Warning:")));
+        self.paragraph(&self.styles().labelled(Severity::Warning, text));
     }
 
     /// Prints `Note: TEXT` to stderr.
     pub fn note(&self, text: &str) {
-        self.paragraph(&format!("{} {text}", self.styles().dim("Note:")));
+        self.paragraph(&self.styles().labelled(Severity::Info, text));
     }
 
     /// Prints `  hint: TEXT` to stderr, below its message.
     pub fn hint(&self, text: &str) {
-        self.paragraph(&format!("  {} {}", self.styles().accent("hint:"), escape(text)));
+        self.paragraph(&self.styles().hint(2, text));
     }
 
     /// Prints an error, its causes and its hints.

@@ -4,13 +4,10 @@ use serde::Serialize;
 use upkeep::{
     Exit, Result,
     output::{self, Format},
-    ui::{Styles, Ui, escape},
+    ui::{Styles, Ui},
 };
 
-use crate::decide::{
-    finding::{Finding, Level},
-    unread::Unread,
-};
+use crate::decide::{finding::Finding, unread::Unread};
 
 /// Prints the findings, the worst first, and what could not be read.
 ///
@@ -44,18 +41,12 @@ pub fn show(ui: &Ui, format: Format, findings: &[Finding], unread: &[Unread], ex
 
 /// If an earlier finding has the same hint, only its check is named: one command solves both.
 fn line(styles: &Styles, finding: &Finding, earlier: &[Finding]) -> String {
-    let word = finding.level.word();
-    let level = match finding.level {
-        Level::Crit => styles.bad(word),
-        Level::Warn => styles.warn(word),
-        Level::Info => styles.dim(word),
+    let same = |other: &&Finding| other.hint.is_some() && other.hint == finding.hint;
+    let finding = match earlier.iter().find(same) {
+        Some(other) => &finding.clone().hint(format!("the same as for {}", other.id)),
+        None => finding,
     };
-    let hint = finding.hint.as_ref().map_or_else(String::new, |hint| {
-        let same = earlier.iter().find(|other| other.hint.as_ref() == Some(hint));
-        let hint = same.map_or_else(|| escape(hint), |other| format!("the same as for {}", other.id));
-        format!("\n          {} {hint}", styles.accent("hint:"))
-    });
-    format!("{level} {}  {}{hint}", finding.id, escape(&finding.evidence))
+    styles.finding(finding, 10)
 }
 
 #[derive(Serialize)]
@@ -72,6 +63,7 @@ struct Document<'a> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use crate::decide::finding::Level;
 
     #[test]
     fn a_hint_is_shown_once() {

@@ -17,10 +17,7 @@ fn unread(ui: &Ui, unread: &[Unread]) {
         ui.data("");
     }
     for one in unread {
-        let hint = match one.hint.as_str() {
-            "" => String::new(),
-            hint => format!("\n  {} {}", styles.accent("hint:"), escape(hint)),
-        };
-        ui.prose(&format!("{} {}{hint}", styles.warn("not read:"), escape(&one.evidence)));
+        let message = format!("{} {}", styles.warn("not read:"), escape(&one.evidence));
+        ui.prose(&styles.with_hint(&message, &one.hint));
     }
 }

@@ -52,11 +52,7 @@ pub fn show(ui: &Ui, form: Option<Form>, hosts: &[HostState]) -> Result<Exit> {
     }
     let styles = ui.out_styles();
     for problem in hosts.iter().flat_map(|host| &host.problems) {
-        let hint = match problem.hint.as_str() {
-            "" => String::new(),
-            hint => format!("\n  {} {}", styles.accent("hint:"), escape(hint)),
-        };
-        ui.prose(&format!("{}{hint}", escape(&problem.evidence)));
+        ui.prose(&styles.with_hint(&escape(&problem.evidence), &problem.hint));
     }
     Ok(exit)
 }

@@ -8,7 +8,7 @@ use upkeep::{
 
 use super::narrow::{fits, room, tables};
 use crate::{
-    decide::{Change, Diagnosis, Finding, Level, OtherEndpoint, Row, State, Verdict, etcdctl},
+    decide::{Change, Diagnosis, OtherEndpoint, Row, State, Verdict, etcdctl},
     facts::Facts,
 };
 
@@ -51,7 +51,7 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
         diagnosis
             .findings
             .iter()
-            .for_each(|finding| ui.prose(&line(styles, finding)));
+            .for_each(|finding| ui.prose(&styles.finding(finding, 8)));
     }
     let hints = diagnosis.findings.iter().filter_map(|finding| finding.hint.as_ref());
     if let Some(line) = { hints }
@@ -177,18 +177,4 @@ fn state(styles: &Styles, state: State) -> String {
         State::Unhealthy | State::Unresponsive | State::Down => styles.bad(word),
         State::Alive | State::Unstarted | State::Unknown => styles.warn(word),
     }
-}
-
-fn line(styles: &Styles, finding: &Finding) -> String {
-    let word = finding.level.word();
-    let level = match finding.level {
-        Level::Crit => styles.bad(word),
-        Level::Warn => styles.warn(word),
-        Level::Info => styles.dim(word),
-    };
-    let hint = finding.hint.as_ref().map_or_else(String::new, |hint| {
-        format!("\n        {} {}", styles.accent("hint:"), escape(hint))
-    });
-    // With two blanks, the following lines have the same indentation.
-    format!("{level} {}  {}{hint}", finding.id, escape(&finding.evidence))
 }

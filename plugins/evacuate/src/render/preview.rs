@@ -95,14 +95,12 @@ fn row(plan: &PodPlan, styles: &Styles) -> Vec<String> {
 /// Prints findings to stderr, each with its hint.
 pub fn findings<'a>(ui: &Ui, findings: impl IntoIterator<Item = &'a Finding>) {
     for finding in findings {
-        let text = escape(&sentence(finding));
-        match finding.severity {
-            Severity::Refusal => ui.paragraph(&format!("{} {text}", ui.styles().bad("Refused:"))),
-            Severity::Warning => ui.warning(&text),
+        let severity = match finding.id {
             // kubectl prints this one as a warning.
-            Severity::Info if finding.id == "daemonset" => ui.warning(&text),
-            Severity::Info => ui.note(&text),
-        }
+            "daemonset" => Severity::Warning,
+            _ => finding.severity,
+        };
+        ui.paragraph(&ui.styles().labelled(severity, &escape(&sentence(finding))));
         if let Some(hint) = &finding.hint {
             ui.hint(hint);
         }

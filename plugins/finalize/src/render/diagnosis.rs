@@ -81,11 +81,9 @@ fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, styles: &Styl
     let mut lines = vec![first];
     let is_old = |id| acted && id == CONTROLLER_SAYS;
     for note in diagnosis.notes.iter().filter(|note| !is_old(note.id)) {
-        let label = match note.severity {
-            Severity::Info => styles.dim("Note:"),
-            Severity::Warning | Severity::Refusal => styles.warn("Warning:"),
-        };
-        lines.push(format!("{label} {}", escape(&note.evidence)));
+        // A refusal follows as the error of the run.
+        let severity = note.severity.min(Severity::Warning);
+        lines.push(styles.labelled(severity, &escape(&note.evidence)));
     }
     for group in groups(diagnosis.roots()) {
         lines.extend(of_group(&group, diagnosis, styles));

@@ -61,9 +61,8 @@ pub fn text(scan: &Scan, now: Timestamp, styles: &Styles) -> String {
         lines.push(format!("... and {}", plural(scan.stuck.len() - ROWS, "more object")));
     }
     for finding in &scan.findings {
-        lines.push(escape(&finding.evidence));
-        let hint = finding.hint.iter();
-        lines.extend(hint.map(|hint| format!("  {} {}", styles.accent("hint:"), escape(hint))));
+        let hint = finding.hint.as_deref().unwrap_or_default();
+        lines.push(styles.with_hint(&escape(&finding.evidence), hint));
     }
     lines.join("\n")
 }
