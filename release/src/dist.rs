@@ -146,7 +146,10 @@ pub fn pack(
 }
 
 /// Runs the program once, if this machine can. Returns a line for the output.
-fn try_out(
+///
+/// # Errors
+/// The program does not exist, fails, or prints another name or version, or no commit.
+pub fn try_out(
     workspace: &Workspace,
     commit: &Commit,
     platform: &Platform,
@@ -177,7 +180,7 @@ fn try_out(
         }
     };
     let said = output(command.arg("--version"))?;
-    let wanted = format!("{} v{} (commit ", plugin.package, workspace.version);
+    let wanted = format!("{} v{} (commit ", plugin.program, workspace.version);
     let id = said.strip_prefix(&wanted).and_then(|rest| rest.split(',').next());
     let id = id.unwrap_or_default();
     let (id, is_dirty) = id.strip_suffix("-dirty").map_or((id, false), |id| (id, true));

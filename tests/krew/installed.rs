@@ -1,14 +1,29 @@
 //! Installed, run, upgraded, uninstalled.
 
-use release::{platform::PLATFORMS, workspace::Workspace};
+use release::{commit::Commit, dist::try_out, platform::PLATFORMS, workspace::Workspace};
+use testsupport::skipped;
 
 use crate::{
-    archives::{current, host, packed},
+    archives::{built, current, host, packed},
     index::serve,
     place::Place,
 };
 
 const BASE: &str = "https://example.com/releases";
+
+/// The name of a program can differ from that of its package: `kubectl-cni_purge`.
+#[test]
+fn make_dist_accepts_the_version_of_each_program() {
+    let workspace = Workspace::here().unwrap();
+    let Ok(commit) = Commit::of(&workspace) else {
+        skipped("a release needs a git clone with its history");
+        return;
+    };
+    for plugin in &workspace.plugins {
+        let line = try_out(&workspace, &commit, &host(), plugin, &built(plugin)).unwrap();
+        assert!(line.starts_with(&plugin.program), "{line}");
+    }
+}
 
 /// From a manifest and an archive, without any index.
 #[test]
