@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: evacuate
 spec:
-  version: v0.1.0
+  version: v0.2.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Empty a node safely and fast
   description: |
@@ -30,20 +30,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.1.0/kubectl-evacuate_v0.1.0_linux_amd64.tar.gz
-    sha256: cee419065f6e75c8d592dcc77de680ffdf8a975608405ea81bf90e792b31fb04
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-evacuate_v0.2.0_linux_amd64.tar.gz
+    sha256: 3b60a0b7746c1ad4b9840f94f9d37a12c212c6b5a5ded7989f484c26ebfaf2d4
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.1.0/kubectl-evacuate_v0.1.0_linux_arm64.tar.gz
-    sha256: f221b6050edbc9abc350d9bbfb27d1082f980a5f97d8da436949a87c2d33eac9
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-evacuate_v0.2.0_linux_arm64.tar.gz
+    sha256: 83d81f65cedd25e2f6661d85eacb8d1f3cc4300d2717c68e889626d4313ae10b
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.1.0/kubectl-evacuate_v0.1.0_windows_amd64.tar.gz
-    sha256: 4725f81cbd3b9526e69e117d51be7900e8d4d88704512d674289d93e5012635e
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-evacuate_v0.2.0_windows_amd64.tar.gz
+    sha256: 76dbcdfa25e3c70896f0797feb488da2f8b2de8d5bce2e8ccc2ff7cabb9a6d38
     bin: kubectl-evacuate.exe

@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: finalize
 spec:
-  version: v0.1.0
+  version: v0.2.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Explain and fix stuck deletions
   description: |
@@ -30,20 +30,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.1.0/kubectl-finalize_v0.1.0_linux_amd64.tar.gz
-    sha256: 1f1db8f0f572536fe0531a82a9a08b09a1627d54d770c41cd676b0ff5a645346
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-finalize_v0.2.0_linux_amd64.tar.gz
+    sha256: 909bf42931de1cd578868da1a1121044729528c0e585f365fdf3f6ae3b7c0a7e
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.1.0/kubectl-finalize_v0.1.0_linux_arm64.tar.gz
-    sha256: ea23b54af307f5b201614bdfc4b4c9da4182f87e08cb5fb099c5ee9cc31e644d
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-finalize_v0.2.0_linux_arm64.tar.gz
+    sha256: 16f2675950c21ad20e67edabe2ab5e4c6763268668d35c9ee2f9c8a6d02e11d9
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.1.0/kubectl-finalize_v0.1.0_windows_amd64.tar.gz
-    sha256: 329f86bebed54b98b59a5906ed8b2139cc2a31dbb5e20509fdd7eea94d39ef77
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-finalize_v0.2.0_windows_amd64.tar.gz
+    sha256: fbe91f427d59fe4491fa14924f86cf5cff6679afe9429d44f3c93dc14625a8bc
     bin: kubectl-finalize.exe
