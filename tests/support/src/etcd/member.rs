@@ -1,7 +1,7 @@
 //! One member: its process, addresses and certificates.
 
 use std::io::{Read as _, Write as _};
-use std::net::{Ipv4Addr, SocketAddr, TcpStream};
+use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpStream};
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
@@ -124,6 +124,18 @@ impl EtcdMember {
     /// Whether the member reports that it is healthy.
     pub fn is_healthy(&self) -> bool {
         self.page("/health").is_some_and(|text| text.contains("\"true\""))
+    }
+
+    /// Whether the member takes connections of clients. An open port is not enough: etcd opens it early, loads its
+    /// certificate once it is ready, and exits if a test is replacing the files at that moment (`embed/serve.go`).
+    pub(super) fn serves(&self) -> bool {
+        let closed_by_etcd = || {
+            let mut stream = TcpStream::connect(self.client_addr())?;
+            stream.set_read_timeout(Some(Duration::from_secs(2)))?;
+            stream.shutdown(Shutdown::Write)?;
+            stream.read_to_end(&mut Vec::new())
+        };
+        closed_by_etcd().is_ok()
     }
 
     /// Deletes its data. Kill the member first.

@@ -12,11 +12,10 @@ impl Etcd {
         })
     }
 
-    /// Waits until clients can connect to every member. A member can lead before that.
+    /// Waits until every member serves clients. A member can lead before that.
     pub(super) fn wait_serving(&self) {
         wait_for("all members to serve clients", DEFAULT_TIMEOUT, || {
-            let is_open = |member: &EtcdMember| std::net::TcpStream::connect(member.client_addr()).is_ok();
-            self.members.iter().all(is_open).then_some(())
+            self.members.iter().all(EtcdMember::serves).then_some(())
         });
     }
 
