@@ -9,6 +9,7 @@ mod off;
 mod operators;
 mod room;
 mod rows;
+mod surges;
 mod volumes;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -185,8 +185,7 @@ impl State {
         let draining = self.ending.is_none() && self.nodes.iter().any(|n| n.listed && !n.over());
         for index in 0..self.surges.len() {
             let surge = &self.surges[index];
-            // An earlier run left it unfinished, and no pod needs it.
-            let unfinished = surge.plan.unfinished.is_some() && surge.plan.pods.is_empty();
+            let unfinished = surge.plan.unfinished.is_some() && self.no_pod_needs(surge);
             if draining && unfinished && !surge.active() && !surge.late {
                 self.begin_surge(index);
             }
@@ -209,6 +208,15 @@ impl State {
             }
             self.walk::<Machine>(index);
         }
+    }
+
+    /// Whether no pod is left that would begin this surge. The scale-down of an earlier run can take effect after
+    /// preflight has planned to move the pods.
+    fn no_pod_needs(&self, surge: &Surge) -> bool {
+        let planned = &surge.plan.pods;
+        let all_listed = self.nodes.iter().all(|n| n.listed || n.over());
+        let mut pods = self.pods.all().filter(|(key, _)| planned.contains(&key.uid));
+        planned.is_empty() || all_listed && pods.all(|(_, e)| matches!(e.progress, Progress::Terminating { .. }))
     }
 
     /// Whether evacuate has finished with all nodes that its pods are on.
