@@ -136,14 +136,32 @@ fn a_no_after_a_yes_is_incomplete() {
     finalize(scene.cluster, &place).expect(0);
 }
 
-/// Both the question and the run name the first few changes.
+/// Both the question and the run name the first few changes. The objects are deleted some seconds apart, as on a busy
+/// server, and the run starts when only the first half has waited long enough.
 #[test]
 fn one_question_for_many_changes() {
     let scene = Scene::new("asked-many");
     for number in 0..12 {
         scene.config_map(&format!("c{number:02}"), &["example.com/cleanup"]);
     }
+    // The test deletes them itself, because a busy namespace controller can come much later.
+    let delete = |number| {
+        scene
+            .cluster
+            .delete("v1/ConfigMap", "asked-many", &format!("c{number:02}"))
+    };
+    scene.cluster.delete("v1/Namespace", "", "asked-many");
+    (0..6).for_each(delete);
+    let deleted = Instant::now();
+    let after = |seconds| {
+        wait_for("the first deletions to be old enough", DEFAULT_TIMEOUT, || {
+            (deleted.elapsed().as_secs() >= seconds).then_some(())
+        });
+    };
+    after(3);
+    (6..12).for_each(delete);
     scene.delete();
+    after(15);
     assert_steps!(typed(&scene, &["ns", "asked-many"], &["y"]).expect(0), @"
     --- stderr
     strip: configmap asked-many/c00: remove example.com/cleanup; configmap asked-many/c01: remove example.com/cleanup; configmap asked-many/c02: remove example.com/cleanup; and 9 more. Do you want to continue? (y/N): y

@@ -7,7 +7,7 @@ use upkeep::report::ObjRef;
 
 use super::{
     Attempt, Limits, Outcome, Step,
-    settling::{AWAITED, is_settling, may_still_help, too_early, treated_with},
+    settling::{AWAITED, is_settling, may_still_help, splits_batch, too_early, treated_with},
 };
 use crate::{
     diagnose::{Cause, DENIED, Diagnosis, State, WRITTEN_BACK},
@@ -48,8 +48,10 @@ pub fn next(diagnosis: &Diagnosis, attempts: &[Attempt], limits: &Limits, now: T
     let mut offers = offers(diagnosis, attempts, limits, now);
     offers.retain(|(cause, remedy)| treated_with(cause, attempts, now).is_none_or(|force| remedy.force <= force));
     if let Some(force) = offers.iter().map(|(_, remedy)| remedy.force).min() {
-        offers.retain(|(_, remedy)| remedy.force == force && !too_early(remedy, diagnosis, limits));
-        if offers.is_empty() || may_still_help(force, attempts, now) {
+        offers.retain(|(_, remedy)| remedy.force == force);
+        let remedies: Vec<&Remedy> = offers.iter().map(|(_, remedy)| *remedy).collect();
+        offers.retain(|(_, remedy)| !too_early(remedy, diagnosis, limits));
+        if offers.is_empty() || splits_batch(&remedies, diagnosis, limits) || may_still_help(force, attempts, now) {
             return Next::Wait;
         }
         return Next::Apply(together(offers));

@@ -14,6 +14,8 @@ use crate::{
 pub const AWAITED: i64 = 60;
 /// How long controllers need to notice a deletion, in seconds: the namespace controller waits 5 s.
 const SETTLES: i64 = 15;
+/// Deletions at most this many seconds apart count as one: the namespace controller deletes one object after the other.
+const TOGETHER: i64 = 10;
 
 /// With how much force this cause was treated a moment ago. No more is used before that had the time to help.
 pub fn treated_with(cause: &Cause, attempts: &[Attempt], now: Timestamp) -> Option<Force> {
@@ -44,6 +46,14 @@ pub fn too_early(remedy: &Remedy, diagnosis: &Diagnosis, limits: &Limits) -> boo
     // The garbage collector breaks most owner cycles itself.
     let can_wait = remedy.force >= Force::Neutralise || matches!(remedy.fix, Some(Fix::UnblockOwner { .. }));
     can_wait && is_young && limits.planned.is_none()
+}
+
+/// Whether it is too early for an object that was deleted together with the oldest one. Then all of them wait, so that the user is
+/// asked once. Objects that are deleted later delay nothing.
+pub fn splits_batch(remedies: &[&Remedy], diagnosis: &Diagnosis, limits: &Limits) -> bool {
+    let oldest = remedies.iter().filter_map(|remedy| remedy.overdue).max();
+    let mut early = remedies.iter().filter(|remedy| too_early(remedy, diagnosis, limits));
+    early.any(|remedy| matches!((oldest, remedy.overdue), (Some(oldest), Some(age)) if oldest - age <= TOGETHER))
 }
 
 /// Whether a gentler change was made a moment ago. An evicted pod may come back at once, so the next pod is not evicted before that

@@ -339,3 +339,23 @@ fn a_denial_is_final() {
     assert_eq!(choice(&alive, &[], &limits(Force::Finalize)), "wait");
     assert_eq!(choice(&alive, &[], &all), "stuck");
 }
+
+#[test]
+fn objects_that_were_deleted_together_are_changed_together() {
+    let choose = |ages: [i64; 2]| {
+        let causes = ["a", "b"].into_iter().zip(ages).map(|(name, age)| {
+            let remedy = Remedy {
+                overdue: Some(age),
+                ..remove(name, "x")
+            };
+            cause(name, Liveness::Unknown, vec![remedy])
+        });
+        choice(&diagnosis(60, causes.collect()), &[], &limits(Force::Strip))
+    };
+    assert_eq!(choose([15, 14]), "wait");
+    assert_eq!(choose([24, 14]), "wait");
+    assert_eq!(choose([16, 15]), "a b");
+    // New deletions cannot delay the old one again and again.
+    assert_eq!(choose([25, 14]), "a");
+    assert_eq!(choose([15, 0]), "a");
+}
