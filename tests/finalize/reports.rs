@@ -24,6 +24,8 @@ mod plans;
 mod refusals;
 #[path = "reports/silence.rs"]
 mod silence;
+#[path = "reports/taints.rs"]
+mod taints;
 #[path = "reports/unreachable.rs"]
 mod unreachable;
 #[path = "reports/unreadable.rs"]

@@ -31,6 +31,7 @@ mod session;
 mod shallow;
 mod tls;
 mod transport;
+mod update;
 mod warnings;
 
 use std::sync::Arc;
@@ -48,6 +49,7 @@ pub use managed::ManagedFields;
 pub use pages::{fewer, pages};
 pub use server::Server;
 pub use shallow::{Shallow, TOO_DEEP};
+pub use update::{TRIES, Write, update};
 
 /// The program, for the user agent.
 #[derive(Debug, Clone, Copy)]

@@ -3,7 +3,10 @@
 use http::Request;
 use kube::core::Status;
 use serde_json::{Value, json};
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    client::{Write, update},
+};
 
 use super::{Actions, Made, with_body};
 use crate::{
@@ -17,8 +20,6 @@ pub const KINDS: [(&str, &str); 3] = [
     ("admissionregistration.k8s.io", "mutatingwebhookconfigurations"),
     ("apiextensions.k8s.io", "customresourcedefinitions"),
 ];
-/// How often a change is tried again because the object was written in between.
-pub const TRIES: usize = 8;
 
 impl Actions<'_> {
     /// For a namespace, or an object without one. With `users`: for them and the current user, by a match condition.
@@ -74,17 +75,17 @@ impl Actions<'_> {
 
     async fn bypass(&self, key: &Key, object: &Value, place: &Place, requester: Requester, dry_run: bool) -> Made {
         let path = self.path(key)?;
-        let mut object = object.clone();
-        let mut tries = 1;
-        loop {
+        let mut last = Ok(());
+        let write = async |object: Value| {
             let operations = bypass(&object, place.clone(), requester.clone())
                 .ok_or_else(|| Error::failed(format!("cannot change {place}: it no longer exists")))?;
-            match self.patch(&path, &object, None, operations, dry_run).await {
-                Err(kube::Error::Api(status)) if is_conflict(&status) && tries < TRIES => tries += 1,
-                sent => return self.made(sent),
-            }
-            object = self.read(key).await?;
-        }
+            let sent = self.patch(&path, &object, None, operations, dry_run).await;
+            let has_changed = matches!(&sent, Err(kube::Error::Api(status)) if is_conflict(status));
+            last = self.made(sent);
+            Ok(if has_changed { Write::Conflict } else { Write::Done(()) })
+        };
+        update(Some(object.clone()), async || self.read(key).await, write).await?;
+        last
     }
 }
 

@@ -134,10 +134,10 @@ impl Actions<'_> {
         let mut done = Vec::new();
         for fence in fences {
             let is_over = match self.check(&fence, false).await {
-                Ok(Some(CheckedNode { node, doubt: Some(why) })) => {
+                Ok(Some(CheckedNode { doubt: Some(why), .. })) => {
                     let key = Key::cluster("", "nodes", &fence.node);
                     // Without our annotation on the node, the request with the taint may still be on its way.
-                    let removed = self.untaint(&key, &node).await.unwrap_or(None);
+                    let removed = self.untaint(&key).await.unwrap_or(None);
                     let is_removed = matches!(removed, Some(Ok(_)));
                     done.extend(removed.map(|removed| removed.map(|text| format!("{text}: {why}"))));
                     is_removed

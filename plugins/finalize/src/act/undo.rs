@@ -7,11 +7,15 @@ use std::{
 };
 
 use serde_json::{Value, json};
-use upkeep::{Error, Result, node::OUT_OF_SERVICE};
+use upkeep::{
+    Error, Result,
+    client::{Write, update},
+    node::OUT_OF_SERVICE,
+};
 
 use super::{
     Actions,
-    bypass::{KINDS, TRIES, is_conflict},
+    bypass::{KINDS, is_conflict},
 };
 use crate::{
     bypass::{Requester, restore},
@@ -69,29 +73,24 @@ impl Actions<'_> {
             objects.extend(keys?);
         }
         for key in objects {
-            if let Some(object) = self.find(&key, done).await? {
-                done.extend(self.restore(&key, object, gone).await?);
-            }
+            done.extend(self.restore(&key, gone).await?);
         }
         nodes.extend(tainted?);
         for key in nodes {
-            if let Some(node) = self.find(&key, done).await? {
-                done.extend(self.untaint(&key, &node).await?);
-            }
+            done.extend(self.untaint(&key).await?);
         }
         Ok(())
     }
 
-    async fn find(&self, key: &Key, done: &mut Vec<Result<String>>) -> Reached<Option<Value>> {
+    /// Nothing if the object does not exist.
+    async fn find(&self, key: &Key) -> Reached<Result<Option<Value>>> {
         match self.reader().answer(&Query::Get(key.clone())).await {
-            Ok(Reply::One(object)) => Ok(Some(*object)),
+            Ok(Reply::One(object)) => Ok(Ok(Some(*object))),
             Err(failure) if failure.is_unreachable() => Err(Unreachable(failure.message)),
-            Err(failure) if !failure.is_not_found() => {
-                let error = Error::failed(format!("cannot read {key}")).caused_by(failure.message);
-                done.push(Err(error));
-                Ok(None)
-            }
-            _ => Ok(None),
+            Err(failure) if !failure.is_not_found() => Ok(Err(
+                Error::failed(format!("cannot read {key}")).caused_by(failure.message)
+            )),
+            _ => Ok(Ok(None)),
         }
     }
 
@@ -113,15 +112,13 @@ impl Actions<'_> {
     }
 
     /// Ends the bypasses of one object that are over.
-    async fn restore(&self, key: &Key, mut object: Value, gone: bool) -> Reached<Option<Result<String>>> {
+    async fn restore(&self, key: &Key, gone: bool) -> Reached<Option<Result<String>>> {
         let now = self.now();
         let is_over = |requester: &Requester| requester.is_over(&self.target, &self.run, gone, now);
-        for _ in 0..TRIES {
-            let Some(restoration) = restore(&object, is_over) else {
-                return Ok(None);
-            };
-            let failed = Error::failed(format!("cannot restore {key}"))
-                .hint(format!("its annotation {BYPASSED} has the original values"));
+        let failed = Error::failed(format!("cannot restore {key}"))
+            .hint(format!("its annotation {BYPASSED} has the original values"));
+        let undo = |object: &Value| {
+            let restoration = restore(object, is_over)?;
             let text = match (
                 restoration.changed_by_others.as_slice(),
                 restoration.still_needed.as_slice(),
@@ -132,7 +129,7 @@ impl Actions<'_> {
                     needed.join(", ")
                 ),
                 (places, _) => {
-                    let by = last_writer(&object).map(|by| format!(" (according to its managedFields: {by})"));
+                    let by = last_writer(object).map(|by| format!(" (according to its managedFields: {by})"));
                     format!(
                         "{key} not restored: another user or controller has changed {} since{}",
                         places.join(", "),
@@ -140,69 +137,63 @@ impl Actions<'_> {
                     )
                 }
             };
-            let done = self.undo_patch(key, &object, restoration.operations, text, failed);
-            if let Some(done) = done.await? {
-                return Ok(Some(done));
-            }
-            match self.find(key, &mut Vec::new()).await? {
-                Some(newer) => object = newer,
-                None => return Ok(None),
-            }
-        }
-        Ok(Some(Err(always_written(&key.to_string()))))
+            Some((restoration.operations, text))
+        };
+        self.undo_patch(key, undo, failed).await
     }
 
     /// The taint forces off every pod once the machine is on again, so it does not stay longer than needed.
-    pub(super) async fn untaint(&self, key: &Key, node: &Value) -> Reached<Option<Result<String>>> {
-        let annotation = pointer_to(TAINTED);
-        let Some(ours) = node.pointer(&annotation).filter(|mark| **mark == json!(self.mark())) else {
-            return Ok(None);
-        };
-        let mut operations = vec![
-            json!({"op": "test", "path": annotation, "value": ours}),
-            json!({"op": "remove", "path": annotation}),
-        ];
-        let taints = node["spec"]["taints"].as_array();
-        if let Some(at) = taints.and_then(|all| all.iter().position(|t| t["key"] == OUT_OF_SERVICE)) {
-            operations.push(json!({"op": "test", "path": format!("/spec/taints/{at}/key"), "value": OUT_OF_SERVICE}));
-            operations.push(json!({"op": "remove", "path": format!("/spec/taints/{at}")}));
-        }
-        let name = &key.name;
+    pub(super) async fn untaint(&self, key: &Key) -> Reached<Option<Result<String>>> {
+        let (name, annotation) = (&key.name, pointer_to(TAINTED));
         let failed = Error::failed(format!("cannot remove the out-of-service taint of node/{name}")).hint(format!(
             "remove it before the machine starts: 'kubectl taint node {name} {OUT_OF_SERVICE}-'"
         ));
-        let text = format!("node/{name} untainted");
-        let done = self.undo_patch(key, node, operations, text, failed).await?;
-        Ok(done.or_else(|| Some(Err(always_written(&format!("node/{name}"))))))
+        let undo = |node: &Value| {
+            let ours = node.pointer(&annotation).filter(|mark| **mark == json!(self.mark()))?;
+            let mut operations = vec![
+                json!({"op": "test", "path": annotation, "value": ours}),
+                json!({"op": "remove", "path": annotation}),
+            ];
+            let taints = node["spec"]["taints"].as_array();
+            if let Some(at) = taints.and_then(|all| all.iter().position(|t| t["key"] == OUT_OF_SERVICE)) {
+                operations
+                    .push(json!({"op": "test", "path": format!("/spec/taints/{at}/key"), "value": OUT_OF_SERVICE}));
+                operations.push(json!({"op": "remove", "path": format!("/spec/taints/{at}")}));
+            }
+            Some((operations, format!("node/{name} untainted")))
+        };
+        self.undo_patch(key, undo, failed).await
     }
 
-    /// Nothing if the object was written meanwhile.
+    /// `undo` returns the patch for the object as it is now, and the line that reports it; or nothing if there is nothing to undo.
     async fn undo_patch(
         &self,
         key: &Key,
-        object: &Value,
-        operations: Vec<Value>,
-        text: String,
+        undo: impl Fn(&Value) -> Option<(Vec<Value>, String)>,
         failed: Error,
     ) -> Reached<Option<Result<String>>> {
-        let path = match self.path(key) {
-            Ok(path) => path,
-            Err(error) => return Ok(Some(Err(error))),
-        };
-        match self.patch(&path, object, None, operations, false).await {
-            Ok(_) => Ok(Some(Ok(text))),
-            Err(kube::Error::Api(status)) if is_conflict(&status) => Ok(None),
-            Err(error) => {
-                let why = self.connection.explain(&error).headline().to_owned();
-                match error {
-                    kube::Error::Api(_) => Ok(Some(Err(failed.caused_by(why)))),
-                    _ => Err(Unreachable(why)),
-                }
+        let failed = |why: &str| Some(Err(failed.clone().caused_by(why)));
+        let write = async |found: Result<Option<Value>>| {
+            let (object, path) = match (found, self.path(key)) {
+                (Ok(None), _) => return Ok(Write::Done(None)),
+                (Ok(Some(object)), Ok(path)) => (object, path),
+                (Err(error), _) | (_, Err(error)) => return Ok(Write::Done(Some(Err(error)))),
+            };
+            let Some((operations, text)) = undo(&object) else {
+                return Ok(Write::Done(None));
+            };
+            let error = match self.patch(&path, &object, None, operations, false).await {
+                Ok(_) => return Ok(Write::Done(Some(Ok(text)))),
+                Err(kube::Error::Api(status)) if is_conflict(&status) => return Ok(Write::Conflict),
+                Err(error) => error,
+            };
+            let why = self.connection.explain(&error).headline().to_owned();
+            match error {
+                kube::Error::Api(_) => Ok(Write::Done(failed(&why))),
+                _ => Err(Unreachable(why)),
             }
-        }
+        };
+        let done = update(None, async || self.find(key).await, write).await?;
+        Ok(done.unwrap_or_else(|| failed("it changes too often")))
     }
-}
-
-fn always_written(object: &str) -> Error {
-    Error::failed(format!("{object} changes too often to be restored"))
 }
