@@ -4,13 +4,16 @@ use futures::future::{OptionFuture, join};
 use k8s_openapi::{api::core::v1 as core, jiff::Timestamp};
 use kube::{Error, ResourceExt as _};
 use serde_json::{Value, json};
-use upkeep::lock::{Claim, LOCK, WATCHED_FOR, verdict};
+use upkeep::{
+    client::{Item, TRIES, Write, update},
+    lock::{Claim, LOCK, WATCHED_FOR, verdict},
+};
 
 use super::{
     Run,
     cordon::{Cordon, Form},
     lock::{Acquired, Lock, Turn, turn},
-    patch::{TRIES, first_accepted, params},
+    patch::{first_accepted, params},
     publish::set_conditions,
     runs::{self, NodeChange},
     undo::{Back, back, is_cordoned},
@@ -213,11 +216,10 @@ impl Run {
         let locks = &self.driver.locks;
         let plain = held.is_some_and(|held| held.plain);
         let lock = held.map_or(&Lock::None, |held| &held.lock);
-        for _ in 0..TRIES {
-            let node = locks.nodes.get(name).await?;
+        let write = async |node: Item<core::Node>| {
             let marked = self.is_marked(&node);
             match (is_cordoned(&node), marked, plain) {
-                (false, false, _) => return Ok(()),
+                (false, false, _) => return Ok(Write::Done(())),
                 (true, false, false) => return Err(Reply::Rejected("its cordon no longer belongs to this run".into())),
                 _ => {}
             }
@@ -231,17 +233,17 @@ impl Run {
             let whole = patch.filter(|_| marked);
             let patches = whole.into_iter().chain([spec_only(&node)]).collect();
             match first_accepted(&locks.nodes, name, &params(), patches).await {
-                // The kubelet or another user has changed the object: read it again.
-                Err(Error::Api(status)) if status.code == 409 => continue,
+                Err(Error::Api(status)) if status.code == 409 => return Ok(Write::Conflict),
                 answer => answer?,
             };
             // Errors do not matter here: the node is already schedulable.
             if let Some(patch) = conditions {
                 drop(set_conditions(&locks.nodes, name, patch).await);
             }
-            return Ok(());
-        }
-        Err(Reply::Contended("the node changes too often to be patched".into()))
+            Ok(Write::Done(()))
+        };
+        let done = update(None, async || Ok(locks.nodes.get(name).await?), write).await?;
+        done.ok_or_else(|| Reply::Contended("the node changes too often to be patched".into()))
     }
 }
 

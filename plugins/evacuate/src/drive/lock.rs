@@ -12,11 +12,12 @@ use kube::{
     Error, ResourceExt as _,
     api::{Patch, PostParams},
 };
-use upkeep::lock::{
-    Claim, STALE_AFTER, Verdict, WATCHED_FOR, at_work, heartbeat_patch, judge, lease, release_patch, verdict,
+use upkeep::{
+    client::TRIES,
+    lock::{Claim, STALE_AFTER, Verdict, WATCHED_FOR, at_work, heartbeat_patch, judge, lease, release_patch, verdict},
 };
 
-use super::patch::{TRIES, json_patch, params, post_params, unchanged};
+use super::patch::{json_patch, params, post_params, unchanged};
 use crate::{
     engine::reply::{Answer, Reply},
     gather::locks::{Locks, annotation},

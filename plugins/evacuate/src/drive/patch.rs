@@ -27,9 +27,6 @@ pub fn manager() -> &'static str {
     MANAGER.get().copied().unwrap_or("kubectl-evacuate")
 }
 
-/// How often a patch is tried if the node changes meanwhile.
-pub const TRIES: usize = 8;
-
 pub fn params() -> PatchParams {
     PatchParams {
         field_manager: Some(manager().into()),

@@ -1,13 +1,10 @@
 //! Deletes a Node object, after last checks.
 
-use k8s_openapi::api::storage::v1::VolumeAttachment;
+use k8s_openapi::api::{core::v1::Node, storage::v1::VolumeAttachment};
 use kube::{Api, Error, ResourceExt as _, api::ListParams};
+use upkeep::client::{Write, update};
 
-use super::{
-    patch::{TRIES, unchanged},
-    saving::RunBackup,
-    undo::is_cordoned,
-};
+use super::{patch::unchanged, saving::RunBackup, undo::is_cordoned};
 use crate::{
     engine::event::Reply,
     facts::Attachment,
@@ -21,8 +18,7 @@ use crate::{
 /// The reply for the engine.
 pub async fn remove(lists: &Lists, saving: &RunBackup, name: &str, uid: &str) -> Result<(), Reply> {
     let nodes: Nodes = Api::all(lists.client());
-    for _ in 0..TRIES {
-        let (node, raw) = saving.look_at_node(name).await?;
+    let write = async |(node, raw): (Node, _)| {
         if node.uid().as_deref() != Some(uid) {
             return Err(Reply::Rejected("the Node object was deleted and re-created".into()));
         }
@@ -36,18 +32,16 @@ pub async fn remove(lists: &Lists, saving: &RunBackup, name: &str, uid: &str) ->
         }
         saving.node(&node, &raw).await?;
         match nodes.delete(name, &unchanged(&node)).await.map(|answer| answer.left()) {
-            // The kubelet has changed the object: read it again.
-            Err(Error::Api(status)) if status.code == 409 => {}
-            Ok(Some(node)) if !node.finalizers().is_empty() => {
-                return Err(Reply::Underway(format!(
-                    "its deletion cannot be undone, and waits for its finalizers: {}",
-                    node.finalizers().join(", ")
-                )));
-            }
-            answer => return answer.map(drop).map_err(Reply::from),
+            Err(Error::Api(status)) if status.code == 409 => Ok(Write::Conflict),
+            Ok(Some(node)) if !node.finalizers().is_empty() => Err(Reply::Underway(format!(
+                "its deletion cannot be undone, and waits for its finalizers: {}",
+                node.finalizers().join(", ")
+            ))),
+            answer => answer.map(|_| Write::Done(())).map_err(Reply::from),
         }
-    }
-    Err(Reply::Contended("the node changes too often to be deleted".into()))
+    };
+    let done = update(None, async || Ok(saving.look_at_node(name).await?), write).await?;
+    done.ok_or_else(|| Reply::Contended("the node changes too often to be deleted".into()))
 }
 
 /// Names of the volumes that are attached to a node, or of their VolumeAttachments if they have none.

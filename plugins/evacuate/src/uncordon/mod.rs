@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    client::{Connection, Item},
+    client::{Connection, Item, Write, update},
     ui::Ui,
 };
 
@@ -33,7 +33,7 @@ use self::{
 };
 use crate::{
     drive::{
-        patch::{TRIES, first_accepted, params},
+        patch::{first_accepted, params},
         publish::set_conditions,
         runs::{self, NodeChange, Runs},
         undo::{Back, back, is_cordoned},
@@ -257,34 +257,29 @@ async fn undo(
             written => node = written.map_err(failed)?,
         }
     }
-    let mut conflicts = 0;
-    while let Some(patch) = back(&node).patch {
+    let uid = node.uid().unwrap_or_default();
+    let read = async || {
+        let node = api.get(&name).await.map_err(failed)?.into_inner();
+        busy::holder(&node, locks).await.map_or(Ok(node), Err)
+    };
+    let write = async |node: core::Node| {
+        let Some(patch) = back(&node).patch else {
+            return Ok(Write::Done(None));
+        };
         let spec_only = without_metadata(&patch);
         let patches = [patch].into_iter().chain(spec_only).collect();
         match first_accepted(api, &name, &params, patches).await {
-            Err(KubeError::Api(status)) if status.code == 409 => {
-                conflicts += 1;
-                if conflicts == TRIES {
-                    return Err(format!("node/{name} changes too often to be patched"));
-                }
-                node = api.get(&name).await.map_err(failed)?.into_inner();
-                if let Some(text) = busy::holder(&node, locks).await {
-                    return Err(text);
-                }
-            }
-            answer => {
-                if let (_, Some(why)) = answer.map_err(failed)? {
-                    lost.push(format!(
-                        "node/{name}: annotations and labels of the evacuation stay, because the server refuses to change \
-                         them: {why}"
-                    ));
-                }
-                break;
-            }
+            Err(KubeError::Api(status)) if status.code == 409 => Ok(Write::Conflict),
+            answer => answer.map(|(_, refused)| Write::Done(refused)).map_err(failed),
         }
+    };
+    let done = update(Some(node), read, write).await?;
+    if let Some(why) = done.ok_or_else(|| format!("node/{name} changes too often to be patched"))? {
+        lost.push(format!(
+            "node/{name}: annotations and labels of the evacuation stay, because the server refuses to change them: {why}"
+        ));
     }
     if dry_run == DryRun::None {
-        let uid = node.uid().unwrap_or_default();
         runs::remember(&locks.me().run, &uid, NodeChange::Back);
         // The Lease that an ended run has left.
         if let Some(left) = claims.get(&uid) {
