@@ -25,7 +25,7 @@ const FINALIZE: &[&[&str]] = &[
     &["facts", "words", "input", "exit"],
     &["knowledge", "bypass"],
     &["remedy", "restore"],
-    &["gather", "diagnose"],
+    &["gather", "diagnose", "options"],
     &["investigate", "ladder", "scan", "cli"],
     &["act", "render", "context"],
     &["run"],
@@ -152,6 +152,25 @@ fn no_import_runs_up() {
     assert_eq!(breaches("finalize", FINALIZE), BTreeSet::new());
     assert_eq!(breaches("cni-purge", CNI_PURGE), BTreeSet::new());
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
+}
+
+/// The command line is resolved once: only the room that starts the work sees it, and the others get `Options`.
+#[test]
+fn only_one_room_sees_the_command_line() {
+    let plugins = Path::new(env!("CARGO_MANIFEST_DIR")).join("../plugins");
+    let seeing = |plugin: &str| {
+        let source = plugins.join(plugin).join("src");
+        let sees = |file: &PathBuf| {
+            let text = std::fs::read_to_string(file).unwrap();
+            let code = text.split("#[cfg(test)]\nmod tests").next().unwrap();
+            paths(code, &[]).iter().any(|path| path[0] == "cli")
+        };
+        let found = files(&source).into_iter().filter(sees);
+        let names = found.map(|file| file.strip_prefix(&source).unwrap().display().to_string());
+        names.filter(|name| !name.contains("/sim/")).collect::<Vec<_>>()
+    };
+    assert_eq!(seeing("evacuate"), ["run.rs"]);
+    assert_eq!(seeing("finalize"), ["commands/mod.rs"]);
 }
 
 /// They get the time as an argument, so that tests can choose it.

@@ -1,4 +1,4 @@
-//! What every command needs: the command line, the cluster, and what is known about finalizers.
+//! What every command needs: the options, the cluster, and what is known about finalizers.
 
 use std::time::{Duration, Instant};
 
@@ -6,16 +6,17 @@ use k8s_openapi::jiff::SignedDuration;
 use upkeep::{
     Error, Exit, Result,
     about::Minor,
+    args::KubeArgs,
     client::{Agent, Connection, connect_with_managed_fields},
     discovery::Discovery,
     ui::{Ui, human_duration},
 };
 
 use crate::{
-    cli::Cli,
     facts::{Facts, Key},
     gather::ApiReader,
     knowledge::Knowledge,
+    options::Options,
 };
 
 const AGENT: Agent = Agent {
@@ -24,7 +25,7 @@ const AGENT: Agent = Agent {
 };
 
 pub struct Context<'a> {
-    pub cli: &'a Cli,
+    pub options: &'a Options,
     pub ui: &'a Ui,
     pub connection: Connection,
     pub discovery: Discovery,
@@ -39,7 +40,7 @@ pub struct Context<'a> {
 
 impl<'a> Context<'a> {
     /// Connects, and reads what the server serves.
-    pub async fn connect(cli: &'a Cli, ui: &'a Ui, knowledge: Knowledge) -> Result<Self> {
+    pub async fn connect(options: &'a Options, kube: &KubeArgs, ui: &'a Ui, knowledge: Knowledge) -> Result<Self> {
         let late = |_| {
             Error::new(
                 Exit::Deadline,
@@ -47,8 +48,8 @@ impl<'a> Context<'a> {
             )
         };
         let began = Instant::now();
-        let limit = cli.time_limit();
-        let connected = tokio::time::timeout(limit, connect_with_managed_fields(&cli.kube, &AGENT, ui)).await;
+        let limit = options.time_limit;
+        let connected = tokio::time::timeout(limit, connect_with_managed_fields(kube, &AGENT, ui)).await;
         let connection = connected.map_err(late)??;
         let asked = async { futures::join!(Discovery::ask(&connection), connection.ask_server()) };
         let (discovery, server) = tokio::time::timeout(limit, asked).await.map_err(late)?;
@@ -56,7 +57,7 @@ impl<'a> Context<'a> {
         let discovery = discovery?;
         warn_of_skew(ui, server.skew);
         Ok(Self {
-            cli,
+            options,
             ui,
             connection,
             discovery,
@@ -69,11 +70,11 @@ impl<'a> Context<'a> {
 
     /// Until `--timeout` is over.
     pub fn time_left(&self) -> Duration {
-        self.cli.time_limit().saturating_sub(self.began.elapsed())
+        self.options.time_limit.saturating_sub(self.began.elapsed())
     }
 
     pub fn reader(&self) -> ApiReader<'_> {
-        ApiReader::new(&self.connection, &self.discovery, self.cli.chunk_size)
+        ApiReader::new(&self.connection, &self.discovery, self.options.chunk_size)
     }
 
     /// Nothing is known yet about the target.

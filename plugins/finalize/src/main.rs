@@ -13,6 +13,7 @@ mod input;
 mod investigate;
 mod knowledge;
 mod ladder;
+mod options;
 mod remedy;
 mod render;
 mod restore;

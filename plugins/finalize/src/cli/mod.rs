@@ -19,7 +19,7 @@ use upkeep::{
 };
 
 use self::switches::Switches;
-use crate::{knowledge::Risk, remedy::Force};
+use crate::{knowledge::Risk, options::Options, remedy::Force};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -162,22 +162,42 @@ fn document_formats() -> impl TypedValueParser<Value = Format> {
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(300);
 
 impl Cli {
-    pub fn dry_run(&self) -> DryRun {
-        DryRun::of(self.dry_run)
-    }
-
-    /// Whether the command must not change anything.
-    pub fn is_read_only(&self) -> bool {
-        self.dry_run() != DryRun::None || self.plan_out.is_some() || self.switches.watch
-    }
-
-    /// `--timeout`, or its default.
-    pub fn time_limit(&self) -> Duration {
-        match self.timeout {
-            Some(Duration::ZERO) => Duration::MAX,
-            Some(timeout) => timeout,
-            None if self.switches.watch => Duration::MAX,
-            None => DEFAULT_TIMEOUT,
+    pub fn options(&self) -> Options {
+        let switches = &self.switches;
+        Options {
+            force_up_to: self.force_up_to,
+            even_if_alive: switches.even_if_alive,
+            powered_off: self.powered_off.clone(),
+            leave_behind: self.leave_behind.clone(),
+            yes: switches.yes,
+            clean: switches.clean,
+            watch: switches.watch,
+            dry_run: DryRun::of(self.dry_run),
+            plan_out: self.plan_out.clone(),
+            time_limit: match self.timeout {
+                Some(Duration::ZERO) => Duration::MAX,
+                Some(timeout) => timeout,
+                None if switches.watch => Duration::MAX,
+                None => DEFAULT_TIMEOUT,
+            },
+            risks: self.risk.clone(),
+            chunk_size: self.chunk_size,
+            format: self.output.unwrap_or_default(),
+            namespace: self.kube.namespace.clone(),
+            repeated: self.repeated(),
         }
+    }
+
+    fn repeated(&self) -> Vec<String> {
+        let mut flags: Vec<String> = self
+            .kube
+            .context
+            .iter()
+            .map(|name| format!("--context={name}"))
+            .collect();
+        for (flag, file) in [("kubeconfig", &self.kube.kubeconfig), ("knowledge", &self.knowledge)] {
+            flags.extend(file.iter().map(|file| format!("--{flag}={}", file.display())));
+        }
+        flags
     }
 }

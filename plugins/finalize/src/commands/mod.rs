@@ -22,12 +22,13 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         knowledge = knowledge.with_file(file)?;
     }
     let command = cli.to_command()?;
+    let options = cli.options();
     match command {
-        Command::Explain(finalizer) => return reports::explain(cli, ui, &knowledge, finalizer),
-        Command::ExplainAll => return reports::explain_all(cli, ui, &knowledge),
+        Command::Explain(finalizer) => return reports::explain(&options, ui, &knowledge, finalizer),
+        Command::ExplainAll => return reports::explain_all(&options, ui, &knowledge),
         _ => {}
     }
-    let context = Context::connect(cli, ui, knowledge).await?;
+    let context = Context::connect(&options, &cli.kube, ui, knowledge).await?;
     match command {
         Command::Object { kind, name } => {
             let target = target::named(&context, kind, name)?;

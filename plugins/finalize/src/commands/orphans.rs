@@ -24,7 +24,7 @@ use crate::{
 };
 
 pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit> {
-    let (ui, cli) = (context.ui, context.cli);
+    let (ui, options) = (context.ui, context.options);
     let facts = context.facts(Key::cluster("", "", ""));
     let (_, mut found) = investigate(&context.reader(), facts, &context.knowledge, find).await;
     let is_wanted = |name: &str| namespaces.is_empty() || namespaces.contains(&name);
@@ -34,10 +34,10 @@ pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit>
         finding.hint.iter().for_each(|hint| ui.hint(hint));
     }
     let exit = exit::of_findings(!found.is_empty());
-    if render::as_document(ui, cli.output, &render::orphans::document(&found, exit))? {
+    if render::as_document(ui, options.format, &render::orphans::document(&found, exit))? {
         return Ok(exit);
     }
-    let may_clean = cli.switches.clean && !cli.is_read_only();
+    let may_clean = options.clean && !options.is_read_only();
     if found.groups.is_empty() {
         return none(context, namespaces, &found, may_clean).await;
     }
@@ -51,7 +51,7 @@ pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit>
     if may_clean {
         return clean(context, &found).await;
     }
-    if cli.switches.clean {
+    if options.clean {
         ui.status("--clean would re-create each of these namespaces, and delete it with its content");
         return Ok(End::Explained.exit());
     }
@@ -126,7 +126,7 @@ impl Namespace {
 }
 
 fn confirm(context: &Context<'_>, question: &str) -> Result<()> {
-    match context.ui.must_confirm(context.cli.switches.yes, "--clean")? {
+    match context.ui.must_confirm(context.options.yes, "--clean")? {
         true => context.ui.confirm_or_cancel(question),
         false => Ok(()),
     }

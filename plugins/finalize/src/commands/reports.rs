@@ -3,13 +3,13 @@
 use upkeep::{Error, Exit, Result, ui::Ui};
 
 use crate::{
-    cli::Cli,
     context::Context,
     diagnose::{State, diagnose},
     exit,
     facts::{Facts, Key},
     investigate::investigate,
     knowledge::{Entry, Knowledge},
+    options::Options,
     render,
     scan::scan as scan_cluster,
 };
@@ -19,7 +19,7 @@ pub async fn scan(context: &Context<'_>) -> Result<Exit> {
     let (facts, found) = investigate(&context.reader(), facts, &context.knowledge, scan_cluster).await;
     let exit = exit::of_findings(!found.is_empty());
     let ui = context.ui;
-    if !render::as_document(ui, context.cli.output, &render::scan::document(&found, exit))? {
+    if !render::as_document(ui, context.options.format, &render::scan::document(&found, exit))? {
         ui.data(&render::scan::text(&found, facts.now, ui.out_styles()));
     }
     Ok(exit)
@@ -43,31 +43,35 @@ pub async fn preflight(context: &Context<'_>, name: &str) -> Result<Exit> {
     let exit = exit::of_findings(!diagnosis.causes.is_empty() || !diagnosis.notes.is_empty());
     let ui = context.ui;
     let document = render::document::Document::of(&diagnosis, &target, &[], exit);
-    if !render::as_document(ui, context.cli.output, &document)? {
+    if !render::as_document(ui, context.options.format, &document)? {
         ui.data(&render::diagnosis::beforehand(&diagnosis, &target, ui.styles()));
     }
     Ok(exit)
 }
 
 /// One entry for each kind of object that has the finalizer.
-pub fn explain(cli: &Cli, ui: &Ui, knowledge: &Knowledge, finalizer: &str) -> Result<Exit> {
+pub fn explain(options: &Options, ui: &Ui, knowledge: &Knowledge, finalizer: &str) -> Result<Exit> {
     let entries = knowledge.all_of(finalizer);
     if entries.is_empty() {
         return Err(Error::failed(format!("unknown finalizer {finalizer:?}"))
             .hint("to find its owner, run 'kubectl finalize KIND NAME --dry-run=client' on an object that has it")
             .hint("or describe the finalizer in a file, and add --knowledge=FILE"));
     }
-    if !render::as_document(ui, cli.output, &render::explain::document(Some(finalizer), &entries))? {
+    if !render::as_document(
+        ui,
+        options.format,
+        &render::explain::document(Some(finalizer), &entries),
+    )? {
         ui.data(&render::explain::text(finalizer, &entries, ui.out_styles()));
     }
     Ok(exit::of_findings(false))
 }
 
 /// All finalizers, or those with a risk of `--risk`.
-pub fn explain_all(cli: &Cli, ui: &Ui, knowledge: &Knowledge) -> Result<Exit> {
-    let is_asked_for = |entry: &&Entry| cli.risk.is_empty() || cli.risk.contains(&entry.risk);
+pub fn explain_all(options: &Options, ui: &Ui, knowledge: &Knowledge) -> Result<Exit> {
+    let is_asked_for = |entry: &&Entry| options.risks.is_empty() || options.risks.contains(&entry.risk);
     let entries: Vec<&Entry> = knowledge.entries().iter().filter(is_asked_for).collect();
-    if !render::as_document(ui, cli.output, &render::explain::document(None, &entries))? {
+    if !render::as_document(ui, options.format, &render::explain::document(None, &entries))? {
         ui.data(&render::explain::all(&entries));
     }
     Ok(exit::of_findings(false))

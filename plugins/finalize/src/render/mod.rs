@@ -20,10 +20,9 @@ use upkeep::{
 };
 
 /// Prints the document if `-o json|yaml` asks for one, and says whether it did.
-pub fn as_document(ui: &Ui, form: Option<Format>, document: &impl Serialize) -> Result<bool> {
-    let form = form.filter(|form| form.is_document());
-    if let Some(form) = form {
-        ui.document(&output::document(form, document)?);
+pub fn as_document(ui: &Ui, format: Format, document: &impl Serialize) -> Result<bool> {
+    if format.is_document() {
+        ui.document(&output::document(format, document)?);
     }
-    Ok(form.is_some())
+    Ok(format.is_document())
 }

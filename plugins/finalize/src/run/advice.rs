@@ -55,7 +55,7 @@ impl Run<'_> {
                 false => last_resort(error, diagnosis, &flags::line(flags)),
             };
         }
-        let flags = flags::line(flags.into_iter().chain(flags::place(self.context.cli, true)));
+        let flags = flags::line(flags.into_iter().chain(flags::place(self.context.options, true)));
         match risk.and_then(Risk::warning) {
             Some(warning) => {
                 by_hand_first(error, diagnosis).hint(format!("as a last resort, re-run with {flags}: this {warning}"))

@@ -4,10 +4,10 @@ use k8s_openapi::jiff::Timestamp;
 use upkeep::args::DryRun;
 
 use crate::{
-    cli::Cli,
     diagnose::Diagnosis,
     exit::End,
     ladder::{Attempt, Limits, Next, Step, first, next, open, plan::Plan},
+    options::Options,
     remedy::Force,
 };
 
@@ -26,7 +26,7 @@ pub enum Decision {
 /// What was allowed beforehand.
 #[derive(Clone, Copy)]
 pub struct Consent<'a> {
-    pub cli: &'a Cli,
+    pub options: &'a Options,
     /// Only these changes may be made.
     pub plan: Option<&'a Plan>,
 }
@@ -34,16 +34,16 @@ pub struct Consent<'a> {
 impl Consent<'_> {
     /// Whether the command line says how much may be done. Then the run does not ask for more.
     pub fn is_explicit(&self) -> bool {
-        self.cli.force_up_to.is_some() || self.cli.switches.yes
+        self.options.force_up_to.is_some() || self.options.yes
     }
 
     pub fn force(&self) -> Force {
-        self.cli.force_up_to.unwrap_or(Force::Wait)
+        self.options.force_up_to.unwrap_or(Force::Wait)
     }
 
     /// Whether each change of a plan is confirmed, however much force is allowed: any user may have written the plan.
     fn confirms_each(&self) -> bool {
-        self.plan.is_some() && !self.cli.switches.yes
+        self.plan.is_some() && !self.options.yes
     }
 
     pub fn limits(&self, force: Force) -> Limits {
@@ -52,22 +52,22 @@ impl Consent<'_> {
             .map(|plan| plan.steps.iter().map(|step| step.fix.clone()).collect());
         Limits {
             force,
-            even_if_alive: self.cli.switches.even_if_alive,
-            powered_off: self.cli.powered_off.clone(),
-            leave_behind: self.cli.leave_behind.clone(),
+            even_if_alive: self.options.even_if_alive,
+            powered_off: self.options.powered_off.clone(),
+            leave_behind: self.options.leave_behind.clone(),
             planned,
         }
     }
 
     /// `can_ask`: there is a terminal.
     pub fn decide(&self, can_ask: bool, diagnosis: &Diagnosis, attempts: &[Attempt], now: Timestamp) -> Decision {
-        let is_read_only = self.cli.is_read_only();
+        let is_read_only = self.options.is_read_only();
         match next(diagnosis, attempts, &self.limits(self.force()), now) {
             Next::Gone => Decision::End(End::Gone),
-            _ if self.cli.switches.watch => Decision::Wait,
+            _ if self.options.watch => Decision::Wait,
             Next::NotDeleted if is_read_only && !self.is_explicit() => Decision::End(End::Explained),
             Next::NotDeleted => Decision::End(End::NotDeleted),
-            _ if self.cli.plan_out.is_some() && !self.tries_on_server() => Decision::End(End::Explained),
+            _ if self.options.plan_out.is_some() && !self.tries_on_server() => Decision::End(End::Explained),
             _ if is_read_only => self.dry_run(diagnosis, attempts, now),
             Next::Apply(steps) if self.confirms_each() && can_ask => Decision::Confirm(with_same_risk(steps)),
             Next::Apply(_) if self.confirms_each() => Decision::End(End::Refused),
@@ -85,7 +85,7 @@ impl Consent<'_> {
 
     /// `--dry-run=server`.
     fn tries_on_server(&self) -> bool {
-        self.cli.dry_run() == DryRun::Server
+        self.options.dry_run == DryRun::Server
     }
 
     /// The first steps, or all of a plan. With explicit force a dry run ends as the run would. Without, it explains.

@@ -47,7 +47,7 @@ impl Run<'_> {
         let ours: Vec<Key> = ours.map(|attempt| attempt.step.fix.key()).collect();
         let exit = ended.as_ref().map_or_else(Error::exit, |ended| ended.end.exit());
         let is_cut_off = is_signal(exit);
-        if self.context.cli.is_read_only() || (ours.is_empty() && ended.is_err() && !is_cut_off) {
+        if self.context.options.is_read_only() || (ours.is_empty() && ended.is_err() && !is_cut_off) {
             return Undone::default();
         }
         let gone = matches!(ended, Ok(ended) if ended.diagnosis.state == State::Gone);
@@ -107,7 +107,7 @@ impl Run<'_> {
     /// The last words. `changed`: whether the run has changed anything.
     pub fn conclude(&self, ended: &Ended, attempts: &[Attempt], changed: bool) -> Result<Exit> {
         let Ended { diagnosis, end, .. } = ended;
-        let (exit, ui, cli) = (end.exit(), self.context.ui, self.context.cli);
+        let (exit, ui, options) = (end.exit(), self.context.ui, self.context.options);
         let target = self.target;
         let unchanged = if changed { "" } else { "; nothing was changed" };
         if *end == End::NotDeleted && diagnosis.state == State::NotDeleted {
@@ -119,7 +119,7 @@ impl Run<'_> {
         }
         let text = match end {
             End::Refused => return Err(self.refused(diagnosis, unchanged)),
-            End::Signal(_) if !cli.switches.watch => {
+            End::Signal(_) if !options.watch => {
                 // After `Ok` the program does not wait for a reader of stdout that does not read.
                 let text = format!("interrupted: {target} still exists{unchanged}");
                 ui.error(&Error::new(exit, text));
@@ -132,7 +132,7 @@ impl Run<'_> {
                 format!("{target} still exists after {time}{unchanged}")
             }
             End::Explained => {
-                let explains = !cli.switches.watch && cli.plan_out.is_none();
+                let explains = !options.watch && options.plan_out.is_none();
                 let is_explicit = self.plan.is_none() || self.consent().is_explicit();
                 if explains && (ended.dry_run.is_empty() || !is_explicit) {
                     let advised = self.advise(Error::failed(""), diagnosis, attempts);

@@ -2,7 +2,7 @@
 
 use upkeep::ui::quoted;
 
-use crate::{cli::Cli, ladder::Limits, remedy::Force};
+use crate::{ladder::Limits, options::Options, remedy::Force};
 
 /// How much force, with what the user has confirmed.
 pub fn force(force: Option<Force>, limits: &Limits) -> Vec<String> {
@@ -19,14 +19,10 @@ pub fn force(force: Option<Force>, limits: &Limits) -> Vec<String> {
 }
 
 /// Where the object is, and what is known about finalizers. `namespace`: nothing else names it.
-pub fn place(cli: &Cli, namespace: bool) -> Vec<String> {
-    let given = cli.kube.namespace.as_ref().filter(|_| namespace);
-    let mut flags: Vec<String> = given.map(|name| format!("--namespace={name}")).into_iter().collect();
-    flags.extend(cli.kube.context.iter().map(|name| format!("--context={name}")));
-    for (flag, file) in [("kubeconfig", &cli.kube.kubeconfig), ("knowledge", &cli.knowledge)] {
-        flags.extend(file.iter().map(|file| format!("--{flag}={}", file.display())));
-    }
-    flags
+pub fn place(options: &Options, namespace: bool) -> Vec<String> {
+    let given = options.namespace.as_ref().filter(|_| namespace);
+    let given = given.map(|name| format!("--namespace={name}"));
+    given.into_iter().chain(options.repeated.clone()).collect()
 }
 
 /// Quoted for a shell.
@@ -40,24 +36,25 @@ mod tests {
     use clap::Parser as _;
 
     use super::*;
+    use crate::cli::Cli;
 
     #[test]
     fn what_was_given_is_given_again() {
         let words = "kubectl-finalize cm/a -n shop --context=prod --powered-off=n1 --even-if-alive --knowledge";
-        let cli = Cli::parse_from(words.split(' ').chain(["/tmp/p 3;id"]));
+        let options = Cli::parse_from(words.split(' ').chain(["/tmp/p 3;id"])).options();
         let limits = Limits {
             force: Force::Wait,
-            even_if_alive: cli.switches.even_if_alive,
-            powered_off: cli.powered_off.clone(),
+            even_if_alive: options.even_if_alive,
+            powered_off: options.powered_off.clone(),
             leave_behind: vec!["a.example.com".into(), "b.example.com".into()],
             planned: None,
         };
         let flags = force(Some(Force::Neutralise), &limits).into_iter();
         assert_eq!(
-            line(flags.chain(place(&cli, true))),
+            line(flags.chain(place(&options, true))),
             "--force-up-to=neutralise --powered-off=n1 --leave-behind=a.example.com,b.example.com --even-if-alive \
              --namespace=shop --context=prod '--knowledge=/tmp/p 3;id'"
         );
-        assert_eq!(line(place(&cli, false)), "--context=prod '--knowledge=/tmp/p 3;id'");
+        assert_eq!(line(place(&options, false)), "--context=prod '--knowledge=/tmp/p 3;id'");
     }
 }

@@ -115,13 +115,13 @@ impl Run<'_> {
         let discovery = Discovery::ask(&context.connection).await?;
         let facts = Facts {
             refused: history.refused().clone(),
-            powered_off: context.cli.powered_off.clone(),
+            powered_off: context.options.powered_off.clone(),
             bypassed: history.bypassed(),
             release: context.release,
-            leave_behind: context.cli.leave_behind.clone(),
+            leave_behind: context.options.leave_behind.clone(),
             ..Facts::of(&discovery, self.target.clone(), context.skew)
         };
-        let reader = ApiReader::new(&context.connection, &discovery, context.cli.chunk_size);
+        let reader = ApiReader::new(&context.connection, &discovery, context.options.chunk_size);
         Ok(investigate(&reader, facts, &context.knowledge, diagnose).await)
     }
 }

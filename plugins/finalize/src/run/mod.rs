@@ -135,8 +135,8 @@ impl<'a> Run<'a> {
         };
         let saved = actions.backup.is_used().then(|| actions.backup.folder());
         let document = Document::of(&ended.diagnosis, self.target, steps, exit);
-        let document = document.of_run(self.context.cli.dry_run().name(), saved);
-        let is_document = render::as_document(self.context.ui, self.context.cli.output, &document)?;
+        let document = document.of_run(self.context.options.dry_run.name(), saved);
+        let is_document = render::as_document(self.context.ui, self.context.options.format, &document)?;
         if !is_document && matches!(exit, Exit::Incomplete | Exit::Deadline) {
             shown.last_state(self, &ended.diagnosis, attempts);
         }
@@ -169,13 +169,14 @@ impl<'a> Run<'a> {
             if shown.print(self, &diagnosis, history.attempts()) {
                 pace.pause = PAUSE.0;
             }
-            if let Some(file) = &self.context.cli.plan_out {
+            if let Some(file) = &self.context.options.plan_out {
                 self.write_plan(file, &facts, &diagnosis)?;
             }
             let is_first = memory.last.is_none();
             let advanced = if is_first && diagnosis.is_refused() {
                 Err(End::Refused.into())
-            } else if pace.attempts < ATTEMPTS && diagnosis.is_from_conditions() && !self.context.cli.is_read_only() {
+            } else if pace.attempts < ATTEMPTS && diagnosis.is_from_conditions() && !self.context.options.is_read_only()
+            {
                 self.let_try_again(actions, signals, &mut pace).await
             } else {
                 self.advance(&facts, &diagnosis, actions, history, signals, &mut pace)
@@ -204,7 +205,7 @@ impl<'a> Run<'a> {
             actions.nudge(self.target).await;
         }
         pace.attempts += 1;
-        let pause = ATTEMPT.min(self.context.cli.time_limit());
+        let pause = ATTEMPT.min(self.context.options.time_limit);
         Ok(unless_signalled(signals, tokio::time::sleep(pause)).await?)
     }
 
@@ -239,7 +240,7 @@ impl<'a> Run<'a> {
             Decision::Wait => {
                 history.waited();
                 // A controller that was denied tries less and less often.
-                let may_nudge = !self.context.cli.is_read_only() && !diagnosis.is_denied();
+                let may_nudge = !self.context.options.is_read_only() && !diagnosis.is_denied();
                 if may_nudge && pace.nudged.elapsed() > NUDGE {
                     actions.nudge(self.target).await;
                     pace.nudged = Instant::now();
@@ -276,7 +277,7 @@ impl<'a> Run<'a> {
 
     fn consent(&self) -> Consent<'a> {
         Consent {
-            cli: self.context.cli,
+            options: self.context.options,
             plan: self.plan,
         }
     }

@@ -24,7 +24,7 @@ impl Run<'_> {
     }
 
     pub fn write_plan(&self, file: &Path, facts: &Facts, diagnosis: &Diagnosis) -> Result<()> {
-        let (ui, cli) = (self.context.ui, self.context.cli);
+        let (ui, options) = (self.context.ui, self.context.options);
         let uid = self.uid(facts).unwrap_or_default();
         let limits = self.consent().limits(self.consent().force());
         let plan = plan(diagnosis, self.target, uid, &limits, facts.now);
@@ -42,8 +42,8 @@ impl Run<'_> {
             return Ok(());
         }
         let apply = format!("--apply={name}");
-        let flags = [apply].into_iter().chain(flags::force(cli.force_up_to, &limits));
-        let line = flags::line(flags.chain(flags::place(cli, false)));
+        let flags = [apply].into_iter().chain(flags::force(options.force_up_to, &limits));
+        let line = flags::line(flags.chain(flags::place(options, false)));
         let steps = plural(plan.steps.len(), "step");
         let name = escape(&name);
         ui.status(&format!(

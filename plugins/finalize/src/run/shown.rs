@@ -41,7 +41,7 @@ impl Shown {
         if !is_gone && before.as_ref() == Some(&render::diagnosis::ageless(&text)) {
             return false;
         }
-        if is_gone && !run.context.cli.output.is_some_and(|form| form.is_document()) {
+        if is_gone && !run.context.options.format.is_document() {
             ui.data(&text);
         } else {
             let keys: BTreeSet<CauseKey> = diagnosis.causes.iter().map(|cause| cause.key.clone()).collect();
@@ -76,7 +76,7 @@ impl Shown {
 /// line the `first` time.
 pub async fn wait(run: &Run<'_>, facts: &Facts, pause: Duration, first: bool) {
     let context = run.context;
-    let limit = match context.cli.time_limit() {
+    let limit = match context.options.time_limit {
         Duration::MAX => None,
         limit => Some(human_duration(limit)),
     };

@@ -24,7 +24,7 @@ use crate::{
 pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
     let (mut saved, too_deep) = folder::read(folder)?;
     let missing = write::add_namespaces(context, &mut saved).await?;
-    let (ui, dry_run) = (context.ui, context.cli.is_read_only());
+    let (ui, dry_run) = (context.ui, context.options.is_read_only());
     let incomplete = || Error::failed("could not restore every object");
     let mut failed: Option<Error> = None;
     for file in &too_deep {
@@ -54,7 +54,7 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
         false
     });
     let confirms = || {
-        let asked = ui.must_confirm(context.cli.switches.yes, "restore");
+        let asked = ui.must_confirm(context.options.yes, "restore");
         asked.map_err(|error| error.hint("or re-run with --dry-run=client to see the changes"))
     };
     if !changes.is_empty() && !dry_run && confirms()? {

@@ -4,10 +4,10 @@ use clap::Parser as _;
 use upkeep::Exit;
 
 use super::world::{Orders, PODS, World};
-use crate::{cli::Cli, remedy::Fix};
+use crate::{cli::Cli, options::Options, remedy::Fix};
 
 impl World {
-    pub fn cli(&self) -> Cli {
+    pub fn options(&self) -> Options {
         let flags = &self.flags;
         let mut arguments = vec!["kubectl-finalize".to_owned(), "ns".into(), "shop".into()];
         if let Some(force) = flags.force {
@@ -33,7 +33,7 @@ impl World {
                     .map(|_| "--leave-behind=metrics.example.com".to_owned()),
             );
         }
-        Cli::try_parse_from(arguments).unwrap()
+        Cli::try_parse_from(arguments).unwrap().options()
     }
 }
 

@@ -247,7 +247,7 @@ fn bypasses_nobody(world: &World, key: &Key) -> TestCaseResult {
 
 /// The exit codes that are right for the end of a run.
 pub fn exits(consent: &Consent<'_>, diagnosis: &Diagnosis, attempts: &[Attempt], now: Timestamp) -> &'static [Exit] {
-    let (is_read_only, is_explicit) = (consent.cli.is_read_only(), consent.is_explicit());
+    let (is_read_only, is_explicit) = (consent.options.is_read_only(), consent.is_explicit());
     let denies = diagnosis.roots().any(|cause| cause.denies_change());
     let limits = consent.limits(consent.force());
     // A controller that is alive may be allowed to do what this user is not. With --even-if-alive the run does not wait for it.

@@ -16,13 +16,13 @@ use super::{
     world::{Fault, World},
 };
 use crate::{
-    cli::Cli,
     diagnose::{Diagnosis, Lookup, State, diagnose},
     facts::{ApiFailure, Facts, Key, Query},
     ladder::{
         Attempt, History, Outcome, Step,
         plan::{Plan, plan},
     },
+    options::Options,
     remedy::Fix,
     render::{self, document::Document},
     run::consent::{Consent, Decision},
@@ -75,14 +75,14 @@ impl<'s> Simulation<'s> {
         Timestamp::UNIX_EPOCH + SignedDuration::from_secs(1_800_000_000 + self.clock)
     }
 
-    fn look(&mut self, cli: &Cli) -> Result<(Facts, Diagnosis), TestCaseError> {
+    fn look(&mut self, options: &Options) -> Result<(Facts, Diagnosis), TestCaseError> {
         let now = self.now();
         let mut facts = Facts {
             now,
             refused: self.history.refused().clone(),
             bypassed: self.history.bypassed(),
-            powered_off: cli.powered_off.clone(),
-            leave_behind: cli.leave_behind.clone(),
+            powered_off: options.powered_off.clone(),
+            leave_behind: options.leave_behind.clone(),
             release: self.world.match_conditions.then(|| Minor::of(1, 30)),
             ..Facts::of(&self.world.discovery(), self.world.target(), SignedDuration::ZERO)
         };
@@ -124,10 +124,10 @@ impl<'s> Simulation<'s> {
     }
 
     pub fn run_to_the_end(mut self) -> TestCaseResult {
-        let cli = self.world.cli();
+        let options = self.world.options();
         let (mut planned, mut waits) = (None::<Plan>, 0);
         for look in 0..LOOKS {
-            let (facts, diagnosis) = self.look(&cli)?;
+            let (facts, diagnosis) = self.look(&options)?;
             let (target, now) = (self.world.target(), self.now());
             let text = render::diagnosis::text(&diagnosis, &target, self.writes > 0, &Styles::default());
             prop_assert!(text.len() < 100_000, "{} bytes", text.len());
@@ -142,7 +142,7 @@ impl<'s> Simulation<'s> {
                 planned = Some(plan(&diagnosis, &target, "u", &everything(), now));
             }
             let consent = Consent {
-                cli: &cli,
+                options: &options,
                 plan: planned.as_ref(),
             };
             let can_ask = self.world.flags.terminal.is_some();
@@ -160,7 +160,7 @@ impl<'s> Simulation<'s> {
             match decision {
                 Decision::End(end) => return self.ends(&consent, &diagnosis, end.exit()),
                 Decision::Show(chosen) | Decision::DryRun(chosen) => {
-                    prop_assert!(cli.is_read_only() && self.writes == 0 && !chosen.is_empty());
+                    prop_assert!(options.is_read_only() && self.writes == 0 && !chosen.is_empty());
                     return Ok(());
                 }
                 Decision::Wait if waits >= WAITS => return self.ends(&consent, &diagnosis, Exit::Deadline),
@@ -197,7 +197,7 @@ impl<'s> Simulation<'s> {
 
     /// Tries all steps in a dry run, and makes them if none is denied.
     fn apply(&mut self, consent: &Consent<'_>, chosen: Vec<Step>) -> TestCaseResult {
-        prop_assert!(!consent.cli.is_read_only());
+        prop_assert!(!consent.options.is_read_only());
         let keys: BTreeSet<Key> = chosen.iter().map(|step| step.fix.key()).collect();
         prop_assert_eq!(keys.len(), chosen.len(), "one change at a time to each object");
         let mut tried = Vec::new();
@@ -292,7 +292,7 @@ impl<'s> Simulation<'s> {
         let target = self.world.target();
         let document = Document::of(diagnosis, &target, self.history.attempts(), exit);
         prop_assert!(serde_json::to_string(&document).is_ok());
-        let dry = consent.cli.is_read_only();
+        let dry = consent.options.is_read_only();
         prop_assert!(!dry || self.writes == 0, "a dry run writes");
         self.saw(name_of_exit(exit));
         let expected = exits(consent, diagnosis, self.history.attempts(), self.now());
