@@ -87,14 +87,15 @@ fn b24_one_list_for_all_nodes_that_leave() {
     let admin = cluster.user_kubeconfig("b24m", &[Rule::allow("*", "*.*")]);
     let mark = cluster.audit().mark();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
-    let args = [&nodes[..], &["--delete", "--yes", "--parallel=4"]].concat();
+    let args = [&nodes[..], &["--delete", "--yes", "--parallel=4", "--chunk-size=77"]].concat();
     let ran = kit::run(command_with(cluster, &admin, &args)).expect(0);
     assert!(!nodes.iter().any(|node| exists(cluster, node)), "{}", ran.text());
     let requests = cluster.audit().since(mark, "kubectl-evacuate/");
     let lists = requests
         .iter()
         .filter(|request| request.user == "b24m" && request.uri.contains("/blockaffinities"));
-    assert_eq!(lists.count(), 1);
+    let pages: Vec<bool> = lists.map(|request| request.uri.contains("limit=77")).collect();
+    assert_eq!(pages, [true]);
 }
 
 /// evacuate does not delete a node with an attached volume, whatever attached it.

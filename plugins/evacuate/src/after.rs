@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, rc::Rc, time::Duration};
 
 use k8s_openapi::api::core::v1 as core;
-use upkeep::{Exit, Result, client::Connection, output::Format, ui::Ui};
+use upkeep::{Exit, Result, output::Format, ui::Ui};
 
 use crate::{
     drive::{Ended, saving::RunBackup},
@@ -20,7 +20,7 @@ use crate::{
 pub struct After<'a> {
     pub options: &'a Options,
     pub ui: &'a Ui,
-    pub connection: Connection,
+    pub lists: Lists,
     pub preview: &'a Preview,
     /// Pods that existed before the run, so they are not replacements.
     pub before: BTreeSet<Uid>,
@@ -48,9 +48,9 @@ impl After<'_> {
         let removed = rows.iter().filter(|n| n.state == NodeState::Deleted);
         let removed: Vec<String> = removed.map(|n| n.name.clone()).collect();
         let (after, left) = futures::join!(
-            successors(&self.connection, state, options.chunk, patience),
+            successors(&self.lists, state, patience),
             // A server that does not respond must not delay the end.
-            tokio::time::timeout(patience, leftovers(&self.connection, &removed, patience / 2)),
+            tokio::time::timeout(patience, leftovers(&self.lists, &removed, patience / 2)),
         );
         let mut left = left.unwrap_or_default();
         left.extend(self.saving.findings(|object| state.fate(object)));
@@ -92,13 +92,12 @@ fn exit_of(outcome: Outcome) -> Exit {
 
 /// All pods in the namespaces of the evicted pods, to find their replacements. They are only for the report: if they
 /// cannot be read in time, it does not mention replacements.
-async fn successors(connection: &Connection, state: &State, chunk: u32, patience: Duration) -> Option<Vec<Candidate>> {
+async fn successors(lists: &Lists, state: &State, patience: Duration) -> Option<Vec<Candidate>> {
     let departed = state.departed().iter();
     let namespaces: BTreeSet<&str> = departed.filter_map(|d| d.pod.namespace.as_deref()).collect();
     if namespaces.is_empty() {
         return Some(Vec::new());
     }
-    let lists = Lists::new(connection, chunk);
     let reading = lists.within::<core::Pod, Candidate>(&namespaces);
     tokio::time::timeout(patience, reading).await.ok()?.ok()
 }

@@ -13,7 +13,7 @@ use kube::{
     api::{GroupVersionKind, ListParams},
 };
 use upkeep::{
-    client::Connection,
+    node::LEASE_NAMESPACE,
     report::{Finding, ObjRef},
     ui::plural,
 };
@@ -25,8 +25,6 @@ use crate::{
 
 /// How long to wait for the garbage collector to delete what the Node owns.
 const COLLECTED: Duration = Duration::from_secs(5);
-/// Objects per page of a list.
-const CHUNK: u32 = 500;
 /// Time between two checks.
 const LOOKS: Duration = Duration::from_millis(250);
 
@@ -54,24 +52,17 @@ impl Left {
 }
 
 /// Finds what remains of deleted nodes. What cannot be read is not reported.
-pub async fn leftovers(connection: &Connection, nodes: &[String], patience: Duration) -> Vec<Finding> {
+pub async fn leftovers(lists: &Lists, nodes: &[String], patience: Duration) -> Vec<Finding> {
     if nodes.is_empty() {
         return Vec::new();
     }
-    let lists = Lists::new(connection, CHUNK);
-    let each = nodes.iter().map(|node| look_until_collected(&lists, node, patience));
+    let each = nodes.iter().map(|node| look_until_collected(lists, node, patience));
     let mut each: Vec<Left> = join_all(each).await;
     // Only lists of the whole cluster show these objects, so they are read once for all nodes.
     let (attachments, cilium, calico) = futures::join!(
         lists.all::<VolumeAttachment, Attachment>(ListParams::default()),
-        network(&lists, "cilium.io", "v2", "CiliumNode", "ciliumnodes"),
-        network(
-            &lists,
-            "crd.projectcalico.org",
-            "v1",
-            "BlockAffinity",
-            "blockaffinities"
-        ),
+        network(lists, "cilium.io", "v2", "CiliumNode", "ciliumnodes"),
+        network(lists, "crd.projectcalico.org", "v1", "BlockAffinity", "blockaffinities"),
     );
     let attachments = attachments.unwrap_or_default();
     for (node, left) in nodes.iter().zip(&mut each) {
@@ -101,7 +92,7 @@ async fn look_until_collected(lists: &Lists, node: &str, patience: Duration) -> 
 /// The objects named after the node, in three small requests.
 async fn look(lists: &Lists, name: &str) -> Left {
     let nodes: Api<core::Node> = Api::all(lists.client());
-    let leases: Api<Lease> = Api::namespaced(lists.client(), "kube-node-lease");
+    let leases: Api<Lease> = Api::namespaced(lists.client(), LEASE_NAMESPACE);
     let csi_nodes: Api<CSINode> = Api::all(lists.client());
     let (node, lease, csi_node) = futures::join!(nodes.get_opt(name), leases.get_opt(name), csi_nodes.get_opt(name));
     Left {

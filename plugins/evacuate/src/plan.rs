@@ -21,7 +21,7 @@ use crate::{
     dry_run,
     engine::{State, Watcher, event::Millis, states::NodeState},
     facts::{Facts, Pod, evacuation::Announcement},
-    gather::{self, access, locks::Locks},
+    gather::{self, Lists, access, locks::Locks},
     preflight::{self, preview::Preview},
     render::{self, document, lines::Lines, live::View},
     rules::{
@@ -225,7 +225,7 @@ impl Plan {
         let after = After {
             options: &options,
             ui,
-            connection: driver.connection.clone(),
+            lists: Lists::new(&driver.connection, options.chunk),
             preview: &preview,
             before: plan.before.clone(),
             saving: Rc::clone(&driver.saving),

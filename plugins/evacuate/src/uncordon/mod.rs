@@ -80,7 +80,7 @@ pub async fn run(options: &Options, ui: &Ui, connection: &Connection, locks: &Lo
         }));
     }
     // Surges are undone first: while a Deployment has surplus pods, its pods on these nodes are the ones to be deleted.
-    let surges = surges::undo(connection, ui, &bench.nodes, &claims, locks, options.dry_run).await?;
+    let surges = surges::undo(connection, ui, &bench.nodes, &claims, locks, options).await?;
     bench.leave(&stuck(&surges));
     if bench.is_over() {
         let error = Error::failed("could not undo every surge; the nodes stay as they are");

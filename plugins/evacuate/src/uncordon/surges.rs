@@ -40,7 +40,7 @@ use crate::{
         on_node,
         surge::Told,
     },
-    rules::options::duration,
+    rules::options::{Options, duration},
 };
 
 /// Time limit to undo one surge.
@@ -64,7 +64,7 @@ pub struct Undone {
     pub nodes: BTreeSet<String>,
 }
 
-/// Number of surges to undo at the same time.
+/// Number of surges to undo, or nodes to list, at the same time.
 const AT_ONCE: usize = 16;
 /// Number of names in a warning.
 const NAMED: usize = 5;
@@ -83,8 +83,9 @@ pub async fn undo(
     nodes: &[core::Node],
     claims: &Claims,
     locks: &Locks,
-    dry_run: DryRun,
+    options: &Options,
 ) -> Result<Vec<Undone>> {
+    let Options { dry_run, chunk, .. } = *options;
     let surged = |node: &&core::Node| Evacuation::of(node).is_some_and(|e| e.surge);
     let surged: Vec<Node> = nodes.iter().filter(surged).cloned().map(Node::from).collect();
     let names: BTreeSet<String> = surged.iter().map(|node| node.name.clone()).collect();
@@ -92,7 +93,7 @@ pub async fn undo(
         return Ok(Vec::new());
     }
     let told = Told::of(&surged);
-    let lists = Lists::new(connection, 500);
+    let lists = Lists::new(connection, chunk);
     let all = lists.all_metadata::<Deployment, Meta>(Default::default()).await;
     let all = all.map_err(|e| connection.explain(&e))?;
     let mut believed = Vec::new();
@@ -131,7 +132,7 @@ pub async fn undo(
             ui.status(&format!("{name}: its surge would be undone (dry run)"));
             return Some(of(None));
         }
-        match end(connection, name.clone(), &record, locks.me()).await {
+        match end(connection, name.clone(), &record, locks.me(), chunk).await {
             (End::Stopped(why), _) if why != WHY => Some(of(Some(why))),
             // The Deployment was deleted, or the run of the surge has finished it meanwhile.
             (End::Gone, _) | (_, false) => None,
@@ -157,14 +158,16 @@ pub async fn undo(
 
 /// Pods on the nodes that are still marked. Without the record, the original number of replicas is unknown.
 async fn marked_pods(lists: &Lists, nodes: &BTreeSet<String>) -> Vec<String> {
-    let mut marked = Vec::new();
-    for node in nodes {
-        let here = on_node(node);
-        let pods = lists.all_metadata::<core::Pod, Meta>(here).await.unwrap_or_default();
-        let left = pods.into_iter().filter(|p| p.annotations.contains_key(MARK));
-        marked.extend(left.map(|p| format!("{}/{}", p.namespace, p.name)));
-    }
-    marked
+    let each = nodes
+        .iter()
+        .map(|node| lists.all_metadata::<core::Pod, Meta>(on_node(node)));
+    let found: Vec<_> = futures::stream::iter(each).buffered(AT_ONCE).collect().await;
+    let marked = found
+        .into_iter()
+        .flatten()
+        .flatten()
+        .filter(|p| p.annotations.contains_key(MARK));
+    marked.map(|p| format!("{}/{}", p.namespace, p.name)).collect()
 }
 
 /// Whether the run of the surge is alive: it has locked another node of the surge.
@@ -180,12 +183,12 @@ async fn is_at_work(record: &Record, ours: &BTreeSet<String>, claims: &Claims, l
 }
 
 /// Undoes one surge. Returns how it ended, and whether there was anything to undo.
-async fn end(connection: &Connection, deployment: ObjRef, record: &Record, me: &Identity) -> (End, bool) {
+async fn end(connection: &Connection, deployment: ObjRef, record: &Record, me: &Identity, chunk: u32) -> (End, bool) {
     let moves = Moves {
         grace: None,
         support: Eviction::Absent,
     };
-    let surgery = SurgeClient::new(connection.client.clone(), deployment, 500, moves);
+    let surgery = SurgeClient::new(connection.client.clone(), deployment, chunk, moves);
     let mut machine = Machine::new(Intent {
         run: me.run.clone(),
         old: record.pods.clone(),
