@@ -14,7 +14,7 @@ use upkeep::{
 use crate::{
     confirm,
     drive::{Driver, probe::probe},
-    facts::Facts,
+    facts::{Facts, evacuation::EXCLUDE_LB},
     preflight::{
         budgets::When,
         preview::{PodPlan, Preview},
@@ -81,9 +81,8 @@ fn ends_by_deadline(options: &Options, preview: &Preview) -> bool {
 /// Shows what other users and controllers would see on the nodes.
 fn note_announcements(ui: &Ui, options: &Options) {
     if options.exclude_lb {
-        let label = "node.kubernetes.io/exclude-from-external-load-balancers";
         ui.note(&format!(
-            "the label {label} removes the node from external load balancers"
+            "the label {EXCLUDE_LB} removes the node from external load balancers"
         ));
     }
     if let Some(reason) = &options.reason {

@@ -17,7 +17,7 @@ use upkeep::{
 use self::{
     switches::Switches,
     values::{
-        FOREVER, booleans, parse_on_blocked, parse_reason, parse_run, parse_surge, parse_wait_jobs, policies,
+        FOREVER, Order, booleans, parse_on_blocked, parse_reason, parse_run, parse_surge, parse_wait_jobs, policies,
         surge_modes,
     },
 };
@@ -25,7 +25,7 @@ use crate::{
     facts::is_node_name,
     rules::{
         filters::Allowed,
-        options::{OnBlocked, Options, Order, PoweredOff, SurgeMode, WaitJobs},
+        options::{OnBlocked, Options, PoweredOff, SurgeMode, WaitJobs},
     },
 };
 

@@ -8,6 +8,15 @@ use crate::{
     rules::options::{OnBlocked, SurgeMode, WaitJobs, millis},
 };
 
+/// `--order`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub enum Order {
+    /// All at once.
+    None,
+    /// By priority.
+    Priority,
+}
+
 /// Completion of `--on-blocked`.
 pub fn policies() -> Vec<CompletionCandidate> {
     let policies = [

@@ -117,7 +117,7 @@ pub fn undone(node: &core::Node, raw: &Value) -> Value {
     let Back { cordon, patch, .. } = back(node);
     let mut whole = raw.clone();
     if let Some(patch) = patch {
-        merge(&mut whole, &patch);
+        json_patch::merge(&mut whole, &patch);
     }
     // The node controller sets this taint on cordoned nodes, and removes it itself.
     let taints = whole.pointer_mut("/spec/taints").and_then(Value::as_array_mut);
@@ -125,17 +125,6 @@ pub fn undone(node: &core::Node, raw: &Value) -> Value {
         taints.retain(|taint| taint["key"] != UNSCHEDULABLE_TAINT);
     }
     whole
-}
-
-/// A JSON merge patch (RFC 7386) of objects.
-fn merge(whole: &mut Value, patch: &Value) {
-    for (field, value) in patch.as_object().into_iter().flatten() {
-        match (whole.get_mut(field), value) {
-            (Some(part), Value::Object(_)) if part.is_object() => merge(part, value),
-            (_, Value::Null) => drop(whole.as_object_mut().and_then(|object| object.remove(field))),
-            _ => whole[field] = value.clone(),
-        }
-    }
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeMap, fmt::Debug, pin::pin, time::Duration};
 
+use backon::ExponentialBuilder;
 use futures::{Stream, StreamExt as _, stream};
 use k8s_openapi::api::{core::v1 as core, policy::v1::PodDisruptionBudget, storage::v1::VolumeAttachment};
 use kube::{
@@ -9,8 +10,7 @@ use kube::{
     api::ListParams,
     runtime::{
         WatchStreamExt as _,
-        utils::Backoff,
-        watcher::{self, Error, Event, watcher},
+        watcher::{self, Error, Event, ExponentialBackoff, watcher},
     },
 };
 use serde::de::DeserializeOwned;
@@ -40,33 +40,11 @@ const INTERVAL: Duration = Duration::from_secs(2);
 
 pub type Sender = tokio::sync::mpsc::UnboundedSender<EventKind>;
 
-/// Delays after failures of a watch, from 0.25 to 4 seconds.
-struct Pace(Duration);
-
-const QUICKEST: Duration = Duration::from_millis(250);
-const SLOWEST: Duration = Duration::from_secs(4);
-
-impl Default for Pace {
-    fn default() -> Self {
-        Self(QUICKEST)
-    }
-}
-
-impl Iterator for Pace {
-    type Item = Duration;
-
-    fn next(&mut self) -> Option<Duration> {
-        let now = self.0;
-        self.0 = (now * 2).min(SLOWEST);
-        Some(now)
-    }
-}
-
-impl Backoff for Pace {
-    fn reset(&mut self) {
-        self.0 = QUICKEST;
-    }
-}
+/// Delays after failures of a watch.
+const DELAYS: ExponentialBuilder = ExponentialBuilder::new()
+    .with_min_delay(Duration::from_millis(250))
+    .with_max_delay(Duration::from_secs(4))
+    .without_max_times();
 
 /// Lists and watches. If a page of the list is too large for a response, the next list has smaller ones.
 pub(super) fn changes<K>(api: Api<K>, config: watcher::Config) -> impl Stream<Item = Result<Event<K>, Error>>
@@ -76,7 +54,7 @@ where
     let config = config.timeout(SERVER_TIMEOUT);
     let start = move |page| {
         let config = config.clone().page_size(page);
-        Box::pin(watcher(api.clone(), config).backoff(Pace::default()))
+        Box::pin(watcher(api.clone(), config).backoff(ExponentialBackoff::from(DELAYS)))
     };
     stream::unfold((start(PAGE), PAGE, start), |(mut events, mut page, start)| async move {
         loop {

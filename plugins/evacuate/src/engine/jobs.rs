@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     facts::Pod,
-    rules::{jobs::may_finish, options::WaitJobs},
+    rules::{jobs::may_finish, named, options::WaitJobs},
 };
 
 /// How many Jobs are named; the rest is counted.
@@ -95,12 +95,7 @@ fn jobs(pods: &[&Entry]) -> (usize, String) {
         Some(format!("{}/{}", entry.pod.namespace, owner.name))
     });
     let names: BTreeSet<String> = names.collect();
-    let count = names.len();
-    let mut shown: Vec<String> = names.into_iter().take(NAMED).collect();
-    if count > NAMED {
-        shown.push(format!("{} more", count - NAMED));
-    }
-    (count, shown.join(", "))
+    (names.len(), named(names, NAMED))
 }
 
 /// Rounded, because the clock is a few milliseconds past the limit.

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use clap::ValueEnum;
 use upkeep::{args::DryRun, output::Format};
 
 use super::filters::{Allowed, Rules};
@@ -188,13 +187,4 @@ pub enum PoweredOff {
     Yes,
     /// They may be running: nothing is forced.
     No,
-}
-
-/// `--order`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Order {
-    /// All at once.
-    None,
-    /// By priority.
-    Priority,
 }
