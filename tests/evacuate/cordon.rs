@@ -63,10 +63,10 @@ fn c02_uncordons_for_real() {
     node/c02-a uncordoned
     --- stderr
     Warning: budget c02/web-0 (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (c02/web-0-HASH)
-      hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
+      hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
     c02-a: not drained in TIME; 0 pods gone; 1 pod remaining
     NODE   REMAINING POD   STATE   REASON
-    c02-a   c02/web-0-HASH   Blocked   has 1, needs 1: budget web-0
+    c02-a   c02/web-0-HASH   Blocked   healthy pods 1, required 1: budget web-0
     error: --timeout expired
     --- exit Some(5)
     ");
@@ -165,11 +165,11 @@ fn c07_node_that_is_deleted_meanwhile() {
     node/c07-a cordoned
     --- stderr
     Warning: budget c07/web-0 (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (c07/web-0-HASH)
-      hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
+      hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
     error: unable to drain node "c07-a": the Node object was deleted
     c07-a: not drained in TIME; 0 pods gone; 1 pod remaining
     NODE   REMAINING POD   STATE   REASON
-    c07-a   c07/web-0-HASH   Blocked   has 1, needs 1: budget web-0
+    c07-a   c07/web-0-HASH   Blocked   healthy pods 1, required 1: budget web-0
     --- exit Some(4)
     "#);
 }

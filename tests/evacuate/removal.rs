@@ -44,7 +44,7 @@ fn b36_an_empty_node_is_removed() {
     Warning: the kubelet of node/b36-a is running: when it restarts, it registers the node again, without the cordon
       hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
     Note: this run evicts all 2 Ready replicas of b36/web: b36/web-HASH, b36/web-HASH
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the run takes at most 30s (the longest grace period, of pod b36/web-HASH)
     Note: --delete first asks for confirmation; --yes confirms
     --- exit Some(0)

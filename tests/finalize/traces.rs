@@ -200,10 +200,10 @@ fn unknown_finalizer_of_one_who_writes_the_status() {
         hint: according to managedFields, order-robot updated the status TIME ago
         hint: no workload or Lease is named shop-setup
         hint: no workload or Lease is named order-robot
-        hint: the OLM package shop installed this kind; no workload runs in written-shop
+        hint: the OLM package shop installed the CRD; no workload runs in its namespace written-shop
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
     let args = ["orders.written.example.com", "o", "-n", "written"];
@@ -243,7 +243,7 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
         finalizer owner unknown
         hint: according to managedFields, order-keeper added the finalizer TIME ago
         hint: no workload or Lease is named order-keeper
-        hint: the Helm release leased-shop/shop installed this kind; no workload runs in leased-shop
+        hint: the Helm release leased-shop/shop installed the CRD; no workload runs in its namespace leased-shop
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
@@ -265,7 +265,7 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
         finalizer owner unknown
         hint: according to managedFields, order-keeper added the finalizer TIME ago
         hint: Lease leased/order-keeper was last renewed TIME ago
-        hint: the Helm release leased-shop/shop installed this kind; 1 workload runs in leased-shop
+        hint: the Helm release leased-shop/shop installed the CRD; 1 workload runs in its namespace leased-shop
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind

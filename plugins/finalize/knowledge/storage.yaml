@@ -246,7 +246,7 @@
   workloads: [rook-ceph-operator]
   protects: "that pools, file systems and object stores are deleted before their CephCluster"
   stripped: "volumes that still use Ceph can lose their data"
-  right: "check its condition DeletionIsBlocked, and that no PersistentVolume uses it"
+  right: "read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph"
   risk: data
   used_by:
     - {group: ceph.rook.io, except: [cephclusters, cephcosidrivers, cephnvmeofgateways, cephobjectstoreaccounts]}

@@ -57,9 +57,9 @@ fn b28_replacements_that_do_not_come_end_the_run() {
     --- stderr
     Warning: no other node can run the replacements of these pods: REASONS (b28x/api-0, b28x/web-0)
       hint: the replacements stay Pending until there is room
-    error: node/b28x-a is drained, but replacement pods are not Ready: 1 of StatefulSet b28x/web
+    error: node/b28x-a is drained, but replacement pods are not Ready: 1 pod of StatefulSet b28x/web
     error: unable to drain node "b28x-b": not started: replacements for pods of an earlier node are not Ready
-    b28x-a: drained, but not replaced in TIME; 1 pod gone: 1 Pending; not Ready: 1 of StatefulSet b28x/web
+    b28x-a: drained, but replacements not Ready in TIME; 1 pod gone: 1 Pending; missing: 1 pod of StatefulSet b28x/web
       hint: the node is empty and stays cordoned; a second run does not wait for these replacements
     b28x-b: not started; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b28x-b --uncordon' to restore it

@@ -83,7 +83,7 @@ fn b11_a_blocked_budget_does_not_make_a_dry_run_loop() {
     b11b   web-1   blocked   web   30s   fits on 1 node
     budget/b11b/web (minAvailable 2) needs 2 healthy pods and has 2: it allows 0 disruptions now, and this run needs 2
     Warning: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all 2 pods that the budget selects (b11b/web-0, b11b/web-1)
-      hint: run more replicas or change the budget; evacuate waits until then
+      hint: evacuate waits until you run more replicas or change the budget
     Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because a blocked pod may never be allowed to leave
     Warning: the API server would refuse the eviction now: The disruption budget web needs 2 healthy pods and has 2 currently (b11b/web-0, b11b/web-1)
     Note: node/b11b-a would wait: 2 pods would stay on it until their budgets allow the eviction

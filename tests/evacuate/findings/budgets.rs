@@ -63,8 +63,8 @@ pub fn budgets(cluster: &Cluster) {
       hint: after the eviction, each workload is unavailable until its replacement is Ready
       hint: evacuate saves it first, and then shows how to restore it
       hint: narrow its selector to pods of Deployments, ReplicaSets or StatefulSets; or re-run with --on-blocked=wait to wait until that is done
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
       hint: widen its selector to all pods of these controllers, or set minAvailable to a number; or re-run with --on-blocked=wait to wait until that is done
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     Note: budget pdb/stale (minAvailable 1) has changed, and the disruption controller has not processed it yet: pdb/stale-0

@@ -77,7 +77,7 @@ pub fn marks(cluster: &Cluster) {
     Warning: medik8s must not remediate 1 node, as during maintenance (remediation.medik8s.io/exclude-from-remediation=true): marks-a
       hint: evictions ignore this label; check with its owner
     Note: this run evicts all 2 Ready replicas of marks/keep: marks/keep-0, marks/keep-1
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the drain affects the only Ready replica of marks/finish: marks/finish-0
       hint: after the eviction, the workload is unavailable until its replacement is Ready
     Note: the run takes at most 30s (the longest grace period, of pod marks/finish-0)

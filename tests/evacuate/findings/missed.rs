@@ -69,7 +69,7 @@ pub fn missed(cluster: &Cluster) {
     Warning: 1 pod has data on local volumes of the node: one/disk0-0
       hint: the data stays there, and the replacement stays Pending until the node is back
     Note: this run evicts all 2 Ready replicas of one/all0: one/all0-0, one/all0-1
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the drain affects the only Ready replica of one/only0: one/only0-0
       hint: after the eviction, the workload is unavailable until its replacement is Ready
     Note: the run can take longer than 30s (the longest grace period, of pod one/all0-0), because finalizers block the deletion of pods
@@ -124,7 +124,7 @@ pub fn missed(cluster: &Cluster) {
     Warning: 2 pods have data on local volumes of the node: two/disk0-0, two/disk1-0
       hint: the data stays there, and the replacement stays Pending until the node is back
     Note: this run evicts all Ready replicas of 2 workloads: two/all0 (2), two/all1 (2) (two/all0-0, two/all0-1, two/all1-0, two/all1-1)
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the drain affects the only Ready replica of 2 workloads: two/only0, two/only1 (two/only0-0, two/only1-0)
       hint: after the eviction, each workload is unavailable until its replacement is Ready
     Note: the run can take longer than 30s (the longest grace period, of pod two/all0-0), because finalizers block the deletion of pods

@@ -140,7 +140,7 @@ fn d01_server_dry_run_of_evictions() {
     d01   db-0   evict   10m   fits on 1 node
     d01   db-1   evict   10m   fits on 1 node
     Note: this run evicts all 2 Ready replicas of d01/db: d01/db-0, d01/db-1
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the run takes at most 10m (the longest grace period, of pod d01/db-0)
     --- exit Some(0)
     ");
@@ -168,7 +168,7 @@ fn d02_server_dry_run_of_deletions() {
     d02   db-0   delete   10m   fits on 1 node
     d02   db-1   delete   10m   fits on 1 node
     Note: this run evicts all 2 Ready replicas of d02/db: d02/db-0, d02/db-1
-      hint: no budget keeps them from being unavailable at once; add one, or spread them over nodes
+      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the run takes at most 10m (the longest grace period, of pod d02/db-0)
     --- exit Some(0)
     ");

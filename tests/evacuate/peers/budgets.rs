@@ -44,11 +44,11 @@ fn p04_budget_that_blocks_is_named() {
     node/p04-a cordoned
     --- stderr
     Warning: budget p04/db (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (p04/db-0)
-      hint: change the budget; evacuate waits until then
+      hint: evacuate waits until you change the budget
     p04-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate p04-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
-    p04-a   p04/db-0   Blocked   has 1, needs 1: budget db
+    p04-a   p04/db-0   Blocked   healthy pods 1, required 1: budget db
     error: --timeout expired
     --- exit Some(5)
     ");

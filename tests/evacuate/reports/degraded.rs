@@ -137,7 +137,7 @@ fn r05_a_policy_that_forbids_annotations_allows_the_cordon_and_the_way_back() {
     r05-policy   web-HASH   blocked   web   30s   fits on 1 node
     budget/r05-policy/web (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
     Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (r05-policy/web-HASH)
-      hint: re-run with --surge to scale Deployments up temporarily; or run more replicas or change the budget; evacuate waits until then
+      hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
     Note: the drain affects the only Ready replica of r05-policy/web: r05-policy/web-HASH
       hint: after the eviction, the workload is unavailable until its replacement is Ready
     Note: the run can take longer than 30s (the longest grace period, of pod r05-policy/web-HASH), because a blocked pod may never be allowed to leave

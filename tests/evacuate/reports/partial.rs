@@ -287,11 +287,11 @@ fn r13_what_was_said_before_the_run_is_not_said_again() {
     Warning: 2 budgets match this pod (one, two), which the eviction API does not support: r13w/web-0
       hint: make their selectors disjoint, or delete one of them
     Warning: budget r13w/db (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (r13w/db-0)
-      hint: change the budget; evacuate waits until then
+      hint: evacuate waits until you change the budget
     r13w-a: not drained in TIME; 0 pods gone; 2 pods remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate r13w-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
-    r13w-a   r13w/db-0   Blocked   has 1, needs 1: budget db
+    r13w-a   r13w/db-0   Blocked   healthy pods 1, required 1: budget db
     r13w-a   r13w/web-0   Blocked   more than one budget matches it (one and two), which the eviction API does not support
     error: --timeout expired
     ");

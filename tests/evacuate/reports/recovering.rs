@@ -231,7 +231,7 @@ fn r03_bare_pods_that_a_budget_cannot_count() {
     budget/r03-max/bare (maxUnavailable 1) expects 0 pods and has 3 healthy: it allows 0 disruptions now, and this run needs 3
     Warning: deleting Pods that declare no controller: r03-max/one, r03-max/three, r03-max/two
     Warning: budget r03-max/bare (maxUnavailable 1) can never allow the eviction of these 3 pods: maxUnavailable 1 is calculated from the replicas of controllers, and its 3 pods have none (r03-max/one, r03-max/three, r03-max/two)
-      hint: set minAvailable to a number, which needs no controllers; evacuate waits until then
+      hint: evacuate waits until you set minAvailable to a number, which needs no controllers
     Note: the run can take longer than 30s (the longest grace period, of pod r03-max/one), because a blocked pod may never be allowed to leave; --timeout ends it after TIME
     Note: node/r03-max-a would wait: 3 pods would stay on it until their budgets allow the eviction
     --- exit Some(5)
@@ -239,7 +239,7 @@ fn r03_bare_pods_that_a_budget_cannot_count() {
     --- stderr
     Warning: deleting Pods that declare no controller: r03-max/one, r03-max/three, r03-max/two
     Warning: budget r03-max/bare (maxUnavailable 1) can never allow the eviction of these 3 pods: maxUnavailable 1 is calculated from the replicas of controllers, and its 3 pods have none (r03-max/one, r03-max/three, r03-max/two)
-      hint: set minAvailable to a number, which needs no controllers; evacuate waits until then
+      hint: evacuate waits until you set minAvailable to a number, which needs no controllers
     r03-max-a: not drained in TIME; 0 pods gone; 3 pods remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate r03-max-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON

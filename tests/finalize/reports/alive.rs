@@ -116,11 +116,11 @@ fn r28_a_ceph_cluster_with_dependents() {
         its status: DeletionIsBlocked is True (ObjectHasDependents): CephCluster rook-ceph/main will not be deleted until all dependents are removed: CephBlockPools: [pool] ^[[2J
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
         possible steps:
-          by hand     check its condition DeletionIsBlocked, and that no PersistentVolume uses it
+          by hand     read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph
           by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io pool -n rook-ceph'
           strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: volumes that still use Ceph can lose their data
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: volumes that still use Ceph can lose their data
     --- exit Some(0)
     ");
     // finalize forces nothing, and does not wait for a state that cannot come.
@@ -137,10 +137,10 @@ fn r28_a_ceph_cluster_with_dependents() {
         the finalizer ensures that pools, file systems and object stores are deleted before their CephCluster
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
         possible steps:
-          by hand     check its condition DeletionIsBlocked, and that no PersistentVolume uses it
+          by hand     read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph
           strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: volumes that still use Ceph can lose their data
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: volumes that still use Ceph can lose their data
     --- exit Some(0)
     ");
     finalize(
@@ -200,7 +200,7 @@ fn r28_paused_objects() {
           by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com b -n r28-paused crossplane.io/paused-
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
     finalize(cluster, &[&bucket[..], &["--force-up-to=finalize"]].concat()).expect(4);
@@ -220,7 +220,7 @@ fn r28_paused_objects() {
           by hand     check the credentials of the provider
           strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
     --- exit Some(0)
     "#);
     // The printed command works.
@@ -242,7 +242,7 @@ fn r28_paused_objects() {
         hint: no workload or Lease is named testbed
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
     for target in [bucket, machine] {
@@ -395,7 +395,7 @@ fn r28_a_controller_that_may_not_any_more() {
           by hand     ask the keeper
           strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
     ");
     // A variant: its status says that the API server refuses a new object. That is only true in a Terminating
@@ -419,7 +419,7 @@ fn r28_a_controller_that_may_not_any_more() {
           by hand     ask the keeper
           strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
     "#);
     // If nothing else is being deleted, the suggested permission is no wider than before.
@@ -438,7 +438,7 @@ fn r28_a_controller_that_may_not_any_more() {
           by hand     ask the keeper
           strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
     "#);
     // The namespace controller deletes a RoleBinding before the object, so the hint suggests a ClusterRoleBinding.
@@ -458,7 +458,7 @@ fn r28_a_controller_that_may_not_any_more() {
           by hand     ask the keeper
           strip       [loses data] remove this finalizer; orders are lost
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: orders are lost
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
     "#);
     scene.mended(&["--force-up-to=strip", "--even-if-alive", &knowledge]);

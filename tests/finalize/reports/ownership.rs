@@ -123,7 +123,7 @@ fn r24_two_operators_of_one_name() {
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: order.r24.example.com r24/o still exists after TIME; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(5)
     ");
     assert!(is_there(&scene));
@@ -148,7 +148,7 @@ fn r24_two_candidates_and_nobody_knows_which() {
     order.r24-both.example.com r24-both/o has been Terminating for TIME: 1 cause holds it
     * order.r24-both.example.com r24-both/o waits for an unknown controller to remove its finalizer example.com/cleanup
         finalizer owner unknown (2 candidates)
-        their ServiceAccounts can change orders.r24-both.example.com
+        the ServiceAccounts of the candidates can change orders.r24-both.example.com
         candidate: deployment r24-c/r24-both-keeper (scaled to 0)
         candidate: deployment r24-d/r24-both-keeper (scaled to 0)
         hint: according to managedFields, somebody-else added the finalizer TIME ago
@@ -177,7 +177,7 @@ fn r24_two_candidates_and_nobody_knows_which() {
         hint: no workload or Lease is named somebody-else
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
     asked(&scene, &target, &["--force-up-to=strip", "--even-if-alive"]).expect(0);
@@ -234,7 +234,7 @@ fn r24_a_known_controller_and_another_of_its_name() {
     --- stderr
     error: configmap r24-known/a is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: it is lost
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: it is lost
     --- exit Some(4)
     ");
     cluster.scale("apps/v1/Deployment", decoy.name(), "r24-keeper", 0);
@@ -367,7 +367,7 @@ fn r41_decoys_of_a_living_controller() {
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: order.r41-decoy.example.com r41-decoy/o is still held; nothing was changed
-      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive: its purpose is unknown
+      hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(4)
     ");
     assert!(is_there(&scene));

@@ -224,7 +224,7 @@ impl State {
     }
 }
 
-/// The reason in the table: `has 1, needs 2: budget web`.
+/// The reason in the table: `healthy pods 1, required 2: budget web`.
 fn blocked_by(budget: &Budget) -> String {
     let name = &budget.name;
     if budget.sync_failed.is_some() {
@@ -233,7 +233,10 @@ fn blocked_by(budget: &Budget) -> String {
     if budget.observed && budget.expected == 0 && budget.current > 0 {
         return format!("expects 0 pods: budget {name}");
     }
-    format!("has {}, needs {}: budget {name}", budget.current, budget.desired)
+    format!(
+        "healthy pods {}, required {}: budget {name}",
+        budget.current, budget.desired
+    )
 }
 
 /// What the run waits for.

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use upkeep::ui::plural;
+
 use super::{
     State,
     event::{Change, Note, Outcome},
@@ -104,7 +106,7 @@ impl State {
         }
     }
 
-    /// The controllers that still miss Ready replacements: `1 of ReplicaSet shop/web-5d9c`. Finished pods, and pods
+    /// The controllers that still miss Ready replacements: `1 pod of ReplicaSet shop/web-5d9c`. Finished pods, and pods
     /// without a controller that keeps a number of pods running, are not replaced.
     fn missing_replacements(&self) -> Vec<String> {
         let mut wanted = BTreeMap::<&str, (String, usize)>::new();
@@ -127,6 +129,8 @@ impl State {
             }
         }
         let missing = wanted.into_values().filter(|(_, left)| *left > 0);
-        missing.map(|(owner, left)| format!("{left} of {owner}")).collect()
+        missing
+            .map(|(owner, left)| format!("{} of {owner}", plural(left, "pod")))
+            .collect()
     }
 }

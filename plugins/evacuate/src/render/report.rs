@@ -36,7 +36,7 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
             NodeState::Deleted => styles.good("drained and deleted from the cluster"),
             NodeState::NotDeleted => styles.warn("drained, but not deleted"),
             NodeState::StepFailed => styles.warn("drained, but the next step failed"),
-            NodeState::ReplacementsNotReady => styles.warn("drained, but not replaced"),
+            NodeState::ReplacementsNotReady => styles.warn("drained, but replacements not Ready"),
             NodeState::Detaching => styles.warn("drained, but not detached"),
             NodeState::Queued | NodeState::Cordoning => styles.warn("not started"),
             _ if node.began.is_none() => styles.warn("not started"),
@@ -64,7 +64,7 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
         if !node.attached.is_empty() && !node.state.is_drained() {
             line += &format!("; volumes still attached: {}", escape(&node.attached.join(", ")));
         }
-        line += &why(NodeState::ReplacementsNotReady, "not Ready: ");
+        line += &why(NodeState::ReplacementsNotReady, "missing: ");
         ui.paragraph(&line);
         if node.state == NodeState::ReplacementsNotReady {
             ui.hint("the node is empty and stays cordoned; a second run does not wait for these replacements");

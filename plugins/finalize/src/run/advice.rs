@@ -105,7 +105,7 @@ fn last_resort(error: Error, diagnosis: &Diagnosis, flags: &str) -> Error {
     let lost: Vec<&str> = lost.collect::<BTreeSet<&str>>().into_iter().collect();
     let lost = match lost.as_slice() {
         [] => String::new(),
-        lost => format!(": {}", lost.join("; ")),
+        lost => format!(" to remove the finalizer: {}", lost.join("; ")),
     };
     by_hand_first(error, diagnosis).hint(format!("as a last resort, re-run with {flags}{lost}"))
 }

@@ -184,7 +184,7 @@ fn b28_an_empty_node_is_not_called_undrained_at_the_deadline() {
     let row = &script.state.node_rows()[0];
     assert_eq!(
         (row.state.word(), row.why.as_deref()),
-        ("ReplacementsNotReady", Some("1 of StatefulSet ns/db"))
+        ("ReplacementsNotReady", Some("1 pod of StatefulSet ns/db"))
     );
 }
 

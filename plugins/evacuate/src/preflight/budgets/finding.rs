@@ -136,7 +136,7 @@ impl BudgetPods<'_> {
                 "or",
                 format!("{cure}, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION"),
             ),
-            OnBlocked::Wait => ("or", format!("{cure}; evacuate waits until then")),
+            OnBlocked::Wait => ("otherwise", format!("evacuate waits until you {cure}")),
             OnBlocked::DeleteAfter(patience) => ("otherwise", deleted_after(patience)),
         };
         match surge {

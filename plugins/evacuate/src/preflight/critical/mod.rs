@@ -139,8 +139,8 @@ fn replicas(facts: &Facts, planned: &[&Pod]) -> Vec<Finding> {
         }
     };
     let hint = match facts.budgets {
-        Seen::Known(_) => "no budget keeps them from being unavailable at once; add one, or spread them over nodes",
-        Seen::Unknown { .. } => "they may all be unavailable at once; spread them over nodes",
+        Seen::Known(_) => "they have no budget, so all can be down together; add a budget, or spread them over nodes",
+        Seen::Unknown { .. } => "all of them can be down together; spread them over nodes",
     };
     let found = [
         only("system-replica", Severity::Warning, &system),

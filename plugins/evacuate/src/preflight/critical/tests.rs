@@ -117,7 +117,7 @@ fn all_replicas_under_a_budget_go_one_after_the_other() {
         told(&found),
         [("all-replicas", "this run evicts all 2 Ready replicas of default/web")]
     );
-    assert!(found[0].hint.as_deref().unwrap().starts_with("no budget"));
+    assert!(found[0].hint.as_deref().unwrap().contains("have no budget"));
 }
 
 #[test]

@@ -94,7 +94,7 @@ pub fn by_grant(kind: &Kind, grant: &Grant, found: &[Candidate<'_>]) -> Owner {
         // The candidates are named below.
         let each = match found.len() {
             1 => "its ServiceAccount",
-            _ => "their ServiceAccounts",
+            _ => "the ServiceAccounts of the candidates",
         };
         owner.hints.insert(0, format!("{each} can change {right}"));
     } else {
@@ -269,15 +269,15 @@ fn installed_by(lookup: &Lookup<'_>, kind: &Kind) -> Answered<Option<String>> {
         return Ok(None);
     };
     let Ok(workloads) = lookup.workloads()? else {
-        return Ok(Some(format!("{installer} installed this kind")));
+        return Ok(Some(format!("{installer} installed the CRD")));
     };
     let here = |w: &&Workload| w.object.namespace.as_deref() == Some(&namespace);
     let runs = match workloads.iter().filter(here).count() {
-        0 => format!("no workload runs in {namespace}"),
-        1 => format!("1 workload runs in {namespace}"),
-        count => format!("{count} workloads run in {namespace}"),
+        0 => format!("no workload runs in its namespace {namespace}"),
+        1 => format!("1 workload runs in its namespace {namespace}"),
+        count => format!("{count} workloads run in its namespace {namespace}"),
     };
-    Ok(Some(format!("{installer} installed this kind; {runs}")))
+    Ok(Some(format!("{installer} installed the CRD; {runs}")))
 }
 
 /// From the labels and annotations of Helm and the Operator Lifecycle Manager: the release and its namespace.
