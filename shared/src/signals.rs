@@ -3,16 +3,25 @@
 #[cfg(unix)]
 use std::time::{Duration, Instant};
 
+#[cfg(not(unix))]
+use tokio::signal::windows::{CtrlBreak, CtrlC, CtrlClose, ctrl_break, ctrl_c, ctrl_close};
+
 use crate::Exit;
 
 /// Waits for SIGINT, SIGTERM and SIGHUP, or their equivalents on Windows.
+///
+/// It listens from its creation on: a signal that arrives between two waits ends the second one.
 pub struct Signals {
+    #[cfg(unix)]
+    interrupt: Option<tokio::signal::unix::Signal>,
     #[cfg(unix)]
     term: Option<tokio::signal::unix::Signal>,
     #[cfg(unix)]
     hangup: Option<tokio::signal::unix::Signal>,
     #[cfg(unix)]
     last: Option<Instant>,
+    #[cfg(not(unix))]
+    listeners: Option<(CtrlC, CtrlBreak, CtrlClose)>,
 }
 
 /// Signals within this time count as one: Ctrl-C reaches this process directly, and again through a wrapper that
@@ -26,6 +35,7 @@ impl Signals {
     pub fn new() -> Self {
         use tokio::signal::unix::{SignalKind, signal};
         Self {
+            interrupt: signal(SignalKind::interrupt()).ok(),
             term: signal(SignalKind::terminate()).ok(),
             // nohup ignores SIGHUP, and so must its child.
             hangup: Some(SignalKind::hangup())
@@ -54,7 +64,7 @@ impl Signals {
             }
         }
         tokio::select! {
-            _ = tokio::signal::ctrl_c() => Exit::Interrupted,
+            () = of(&mut self.interrupt) => Exit::Interrupted,
             () = of(&mut self.term) => Exit::Terminated,
             () = of(&mut self.hangup) => Exit::Terminated,
         }
@@ -81,20 +91,41 @@ impl Default for Signals {
 impl Signals {
     /// Starts to listen.
     pub fn new() -> Self {
-        Self {}
+        let listen = || Some((ctrl_c().ok()?, ctrl_break().ok()?, ctrl_close().ok()?));
+        Self { listeners: listen() }
     }
 
     /// The next one.
     pub async fn next(&mut self) -> Exit {
-        use tokio::signal::windows;
-        let (Ok(mut broken), Ok(mut closed)) = (windows::ctrl_break(), windows::ctrl_close()) else {
+        let Some((interrupted, broken, closed)) = &mut self.listeners else {
             let _ = tokio::signal::ctrl_c().await;
             return Exit::Interrupted;
         };
         tokio::select! {
-            _ = tokio::signal::ctrl_c() => Exit::Interrupted,
+            _ = interrupted.recv() => Exit::Interrupted,
             _ = broken.recv() => Exit::Interrupted,
             _ = closed.recv() => Exit::Terminated,
         }
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use futures::FutureExt as _;
+    use rustix::process::{Signal, getpid, kill_process};
+    use tokio::signal::unix::{SignalKind, signal};
+
+    use super::*;
+
+    /// finalize does not wait for signals while it changes an object.
+    #[tokio::test]
+    async fn ctrl_c_between_two_waits_is_not_lost() -> std::io::Result<()> {
+        let mut signals = Signals::new();
+        assert_eq!(signals.next().now_or_never(), None);
+        let mut arrived = signal(SignalKind::interrupt())?;
+        kill_process(getpid(), Signal::INT)?;
+        arrived.recv().await;
+        assert_eq!(signals.next().now_or_never(), Some(Exit::Interrupted));
+        Ok(())
     }
 }
