@@ -21,7 +21,8 @@ pub const AGENT: &str = "kubectl-test/v0.1.0";
 pub fn probe_path() -> PathBuf {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
     let build = || {
-        let args = ["build", "--quiet", "-p", "upkeep", "--example", "probe"];
+        // With the features of the whole workspace, as `make test`: other features would compile the dependencies again.
+        let args = ["build", "--quiet", "--workspace", "--example", "probe"];
         assert!(Command::new(env!("CARGO")).args(args).status().unwrap().success());
         let tests = std::env::current_exe().unwrap();
         tests.parent().unwrap().parent().unwrap().join("examples").join("probe")
