@@ -23,7 +23,18 @@ pub fn probe_path() -> PathBuf {
     let build = || {
         // With the features of the whole workspace, as `make test`: other features would compile the dependencies again.
         let args = ["build", "--quiet", "--workspace", "--example", "probe"];
-        assert!(Command::new(env!("CARGO")).args(args).status().unwrap().success());
+        let mut cargo = Command::new(env!("CARGO"));
+        // cargo sets these for a test. The build script of ring watches them, so everything above ring would be compiled again, now
+        // and by the next `cargo test`.
+        let is_of_test = |name: &str| {
+            ["CARGO_MANIFEST_", "CARGO_PKG_", "OUT_DIR"]
+                .iter()
+                .any(|start| name.starts_with(start))
+        };
+        for (name, _) in std::env::vars_os().filter(|(name, _)| is_of_test(&name.to_string_lossy())) {
+            cargo.env_remove(name);
+        }
+        assert!(cargo.args(args).status().unwrap().success());
         let tests = std::env::current_exe().unwrap();
         tests.parent().unwrap().parent().unwrap().join("examples").join("probe")
     };
