@@ -329,6 +329,10 @@ fn r28_in_use() {
     }
     event(cluster, "r28-used", "data");
     kubectl(cluster, &["delete", "pvc", "data", "-n", "r28-used", "--wait=false"]);
+    wait_for("the controller to remove pvc-protection", DEFAULT_TIMEOUT, || {
+        let claim = cluster.get("v1/PersistentVolumeClaim", "r28-used", "data")?;
+        (claim["metadata"]["finalizers"].as_array()?.len() == 1).then_some(())
+    });
     assert_run!(look(cluster, &["pvc/data", "-n", "r28-used"]), @r#"
     --- stderr
     persistentvolumeclaim r28-used/data has been Terminating for TIME: 1 cause holds it
