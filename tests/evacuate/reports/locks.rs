@@ -6,6 +6,7 @@ use std::{
 };
 
 use k8s_openapi::jiff::Timestamp;
+use regex::Regex;
 use serde_json::{Value, json};
 use testsupport::{Cluster, Live, Shape};
 
@@ -214,8 +215,10 @@ fn r53_a_lock_names_neither_login_nor_machine() {
         node["status"]["conditions"].clone(),
     ] {
         let published = published.to_string();
-        for secret in ["alice-login", &boot, &format!("{host}\"")] {
-            assert!(!published.contains(secret), "{secret} in {published}");
+        for secret in ["alice-login", &boot, &host] {
+            // Whole words only: a short host name can be a part of the random name of the event.
+            let word = Regex::new(&format!(r"\b{}\b", regex::escape(secret))).unwrap();
+            assert!(!word.is_match(&published), "{secret} in {published}");
         }
     }
 }
