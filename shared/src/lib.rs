@@ -11,11 +11,13 @@ pub mod deletion;
 pub mod discovery;
 pub mod error;
 pub mod finding;
+pub mod input;
 pub mod lock;
 pub mod manual;
 pub mod node;
 pub mod output;
 pub mod report;
+pub mod sandbox;
 pub mod signals;
 pub mod ssh;
 pub mod tls;
@@ -45,7 +47,10 @@ pub fn run(ui: &ui::Ui, work: impl Future<Output = Result<Exit>>) -> ExitCode {
         }
     };
     let code = runtime.block_on(async {
-        let result = work.await;
+        let result = match ui.check_output_version() {
+            Ok(()) => work.await,
+            Err(error) => Err(error),
+        };
         let told_to_end = matches!(result, Ok(Exit::Interrupted | Exit::Terminated));
         // Only now is it known whether stdout accepted everything.
         let all = printed(ui, told_to_end).await;

@@ -9,7 +9,10 @@ use std::{fmt, time::Duration};
 
 use k8s_openapi::{api::core::v1::Node, jiff::Timestamp};
 
-use crate::{about::Minor, ui::human_duration};
+use crate::{
+    about::Minor,
+    ui::{human_duration, rerun},
+};
 
 /// Where kubelets renew their Leases, one per node.
 pub const LEASE_NAMESPACE: &str = "kube-node-lease";
@@ -152,6 +155,32 @@ fn cut_off(kubelet: &Kubelet<'_>) -> Option<Doubt> {
 /// evicting for the same reason (`--unhealthy-zone-threshold`). This limit is lower, because fencing is more dangerous.
 pub fn is_cut_off(unavailable: usize, all: usize) -> bool {
     unavailable.saturating_mul(3) > all
+}
+
+/// How many nodes `--confirm-off` can name. In a small cluster, one machine that is off is already more than a third.
+/// A longer list would be pasted, and not checked.
+pub const MOST_CONFIRMED: usize = 3;
+
+/// The count for [`is_cut_off`]. `silent` are the nodes that have stopped reporting: none counts if `--confirm-off`
+/// names them all.
+pub fn unexplained(silent: &[&str], confirmed: &[String]) -> usize {
+    let is_confirmed = |name: &&str| confirmed.iter().any(|named| named == name);
+    match silent.len() <= MOST_CONFIRMED && silent.iter().all(is_confirmed) {
+        true => 0,
+        false => silent.len(),
+    }
+}
+
+/// The hint if [`is_cut_off`], in a small cluster. `powered_off` is that flag, as the plugin takes it.
+pub fn how_to_confirm(silent: &[&str], powered_off: &str) -> Option<String> {
+    (1..=MOST_CONFIRMED).contains(&silent.len()).then(|| {
+        let again = rerun([powered_off, &format!("--confirm-off={}", silent.join(","))]);
+        let are = if silent.len() == 1 { "is" } else { "are" };
+        format!(
+            "if you have checked that {} {are} powered off, and not only unreachable, run '{again}'",
+            silent.join(", ")
+        )
+    })
 }
 
 /// The message if [`is_cut_off`].

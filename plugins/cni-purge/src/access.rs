@@ -11,7 +11,7 @@ use upkeep::{
     Error, Result,
     client::{Agent, Connection, Limits, Options, connect_with, pages},
     ssh::{Host, Hosts, address},
-    ui::{Ui, escape, human_duration, list, quoted},
+    ui::{Ui, command, escape, human_duration, list, quoted},
 };
 
 pub use self::pending::Pending;
@@ -183,8 +183,11 @@ async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<Node>>
         Err(error) if named.is_empty() => {
             let hint = match cli.removal.mode() {
                 // It would be refused.
-                Some(_) => "a removal needs the API server: 'kubectl get nodes' has to work first",
-                None => "if the API server is down, name the nodes with --ssh-host=NODE=ADDRESS",
+                Some(_) => format!(
+                    "a removal needs the API server: '{}' has to work first",
+                    command("kubectl get nodes", [])
+                ),
+                None => "if the API server is down, name the nodes with --ssh-host=NODE=ADDRESS".to_owned(),
             };
             return Err(connection.explain(&error).hint(hint));
         }

@@ -80,7 +80,7 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Opt
 
 /// The CNI, and what to remove of it.
 fn wanted<'a>(cli: &Cli, catalogue: &'a Catalogue, cni: &str, mode: Option<Mode>) -> Result<(Target<'a>, Mode)> {
-    let Some(target) = Target::new(catalogue, cni) else {
+    let Some(target) = Target::new(catalogue, catalogue.spelling(cni)) else {
         let (what, commands): (&str, &[&str]) = match mode {
             Some(_) => ("CNI", &[]),
             None => ("command or CNI", &COMMANDS),

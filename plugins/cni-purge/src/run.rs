@@ -49,6 +49,7 @@ fn catalogue(cli: &Cli) -> Result<Catalogue> {
 
 async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
     let catalogue = catalogue(cli)?;
+    let cnis: Vec<String> = cnis.iter().map(|name| catalogue.spelling(name).to_owned()).collect();
     if let Some(name) = cnis.iter().find(|name| catalogue.entry(name).is_none()) {
         let error = Error::usage(format!("unknown CNI {name:?}")).hint(cli.guess(name, &[], &catalogue));
         return Err(error.hint("'kubectl cni-purge explain' lists all CNIs"));
@@ -110,7 +111,7 @@ fn explain(cli: &Cli, ui: &Ui, word: Option<&str>) -> Result<Exit> {
     if let Some(check) = checks.iter().find(|check| Some(check.id.as_str()) == id) {
         return render::explain::check(ui, format, check);
     }
-    match catalogue.entry(&word.to_ascii_lowercase()) {
+    match catalogue.entry(catalogue.spelling(word)) {
         Some(entry) => render::explain::cni(ui, format, entry),
         None => Err(Error::usage(format!("{word:?} is neither a check nor a CNI"))
             .hint(cli.guess(word, &[], &catalogue))

@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1::Node;
 use kube::ResourceExt as _;
 use upkeep::{
     Error, Exit, Result,
+    args::{NODE, without_kind},
     client::Connection,
     ssh::{Hosts, SshArgs},
     ui::{Ui, escape, human_duration, list, quoted},
@@ -37,9 +38,7 @@ pub async fn run(cli: &Cli, ui: &Ui, names: &[String]) -> Result<Exit> {
         ..cli.ssh.clone()
     };
     let hosts = Hosts::new(&args, ui)?;
-    let names: Vec<&str> = { names.iter() }
-        .map(|name| name.strip_prefix("node/").unwrap_or(name))
-        .collect();
+    let names: Vec<&str> = { names.iter() }.map(|name| without_kind(NODE, name)).collect();
     let nodes = nodes(cli, ui, &names).await?;
     let (tools, limit) = (tools(), cli.timeout * LOGIN);
     let mut asked: FuturesUnordered<_> = { nodes.iter() }
@@ -130,8 +129,12 @@ async fn nodes(cli: &Cli, ui: &Ui, names: &[&str]) -> Result<Vec<Node>> {
         }
     }
     match nodes.is_empty() {
-        true => Err(Error::failed("the API server lists no control plane nodes")
-            .hint("name the nodes: 'kubectl etcd-status hosts NODE...'")),
+        true => Err(
+            Error::failed("the API server lists no control plane nodes").hint(format!(
+                "name the nodes: '{}'",
+                cli.same_access("kubectl etcd-status hosts NODE...")
+            )),
+        ),
         false => Ok(nodes),
     }
 }

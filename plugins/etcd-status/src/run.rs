@@ -49,7 +49,13 @@ async fn what_if(cli: &Cli, ui: &Ui, words: &[String]) -> Result<Exit> {
         return render::whatif::pairs(ui, cli.output, &topology);
     }
     let planned = whatif::read(&mut topology, words)?;
-    render::whatif::steps(ui, cli.output, &topology, &topology.play(&planned))
+    render::whatif::steps(
+        ui,
+        cli.output,
+        &topology,
+        &topology.play(&planned),
+        &cli.same_access("kubectl etcd-status"),
+    )
 }
 
 /// Repeats until a signal arrives or the reader of stdout is gone.

@@ -9,8 +9,10 @@ use crate::ui::Ui;
 pub enum DryRun {
     /// Change the cluster.
     #[default]
+    #[value(aliases = ["false", "False", "FALSE", "f", "F", "0"])]
     None,
     /// Show what would happen.
+    #[value(aliases = ["true", "True", "TRUE", "t", "T", "1"])]
     Client,
     /// Also ask the API server, by dry run.
     Server,

@@ -3,9 +3,16 @@
 use clap::error::{ContextKind, ContextValue, Error};
 
 /// Parses the command line. If it is invalid, exits with the error of clap, which suggests another flag only for a
-/// typo.
+/// typo. From now on, printed commands repeat its flags for the cluster: see [`crate::ui::command`].
 pub fn parse<C: clap::Parser>() -> C {
-    C::try_parse().unwrap_or_else(|error| without_misleading_tips(error).exit())
+    let mut command = C::command();
+    let parsed = command
+        .try_get_matches_from_mut(std::env::args_os())
+        .and_then(|matches| {
+            crate::ui::Invocation::of(&command, &matches).keep();
+            C::from_arg_matches(&matches).map_err(|error| error.format(&mut command))
+        });
+    parsed.unwrap_or_else(|error| without_misleading_tips(error).exit())
 }
 
 /// clap suggests the most similar flag, even if it is very different, and suggests `-- --flag`. No name begins with a

@@ -183,15 +183,12 @@ pub fn check_folder(folder: &Path) -> Result<()> {
 /// # Errors
 /// The file cannot be read, or a refusal because others can write to it.
 pub fn read_file(path: &Path) -> Result<String> {
-    use std::io::Read as _;
     let failed = |error| Error::failed(format!("cannot read {}", path.display())).caused_by(error);
-    let mut file = std::fs::File::open(path).map_err(failed)?;
+    let file = std::fs::File::open(path).map_err(failed)?;
     if let Some(why) = owner::distrust_file(path, &file) {
         return Err(distrusted(&why));
     }
-    let mut text = String::new();
-    file.read_to_string(&mut text).map_err(failed)?;
-    Ok(text)
+    crate::input::backup(file).map_err(failed)
 }
 
 fn distrusted(why: &str) -> Error {

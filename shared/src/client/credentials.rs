@@ -11,8 +11,8 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 
 use super::exec;
-use super::kubeconfig::reason;
 use crate::error::{Error, Result};
+use crate::input::reason;
 
 /// How often a token file is read again, as in client-go. A projected service account token changes hourly.
 const FILE_AGE: Duration = Duration::from_secs(60);
@@ -175,7 +175,7 @@ fn before(now: Timestamp, expires: Timestamp) -> Timestamp {
 async fn read_token(path: &Path, fallback: Option<&str>, last: Option<HeaderValue>) -> Result<HeaderValue> {
     let unable = |why: &str| Error::failed(format!("cannot read the token file {}: {why}", path.display()));
     let owned = path.to_owned();
-    let read = tokio::task::spawn_blocking(move || std::fs::read_to_string(owned)).await;
+    let read = tokio::task::spawn_blocking(move || crate::input::text(&owned)).await;
     let why = match read {
         Ok(Ok(text)) if !text.trim().is_empty() => return bearer(text.trim()),
         Ok(Ok(_)) => "it is empty".to_owned(),

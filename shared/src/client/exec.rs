@@ -96,7 +96,7 @@ fn not_started(exec: &ExecConfig, name: &str, error: &std::io::Error) -> Error {
     if error.kind() == std::io::ErrorKind::NotFound {
         return failed(format!("executable {name} not found")).hint(hint.trim());
     }
-    failed(format!("executable {name}: {}", super::kubeconfig::reason(error))).hint(hint.trim())
+    failed(format!("executable {name}: {}", crate::input::reason(error))).hint(hint.trim())
 }
 
 /// The object in `KUBERNETES_EXEC_INFO`.

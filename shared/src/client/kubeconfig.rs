@@ -3,9 +3,11 @@
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use kube::config::{Kubeconfig, KubeconfigError};
+use kube::config::Kubeconfig;
 
+use super::kubeconfig_file;
 use crate::error::{Error, Result};
+use crate::input::{self, reason};
 
 /// Where kubeconfig files can be.
 #[derive(Debug, Clone, Default)]
@@ -29,16 +31,11 @@ impl Sources {
 
     fn paths(&self) -> Vec<PathBuf> {
         let given = |path: &PathBuf| !path.as_os_str().is_empty();
-        let listed: Vec<PathBuf> = self
-            .list
-            .iter()
-            .flat_map(|list| std::env::split_paths(list).collect::<Vec<_>>())
-            .filter(given)
-            .collect();
-        if listed.is_empty() {
-            return self.home.iter().map(|home| home.join(".kube").join("config")).collect();
+        match self.list.as_ref().filter(|list| !list.is_empty()) {
+            // `KUBECONFIG=$A:$B` with empty variables names no cluster, not that of the home directory.
+            Some(list) => std::env::split_paths(list).filter(given).collect(),
+            None => self.home.iter().map(|home| home.join(".kube").join("config")).collect(),
         }
-        listed
     }
 }
 
@@ -57,52 +54,18 @@ pub(super) fn load(sources: &Sources) -> Result<Kubeconfig> {
             continue;
         }
         let next = read(&path)?;
-        merged = merged.merge(next).map_err(|error| loading(&path, &error))?;
+        merged = merged.merge(next).map_err(|error| loading(&path, &error.to_string()))?;
     }
     Ok(merged)
 }
 
 fn read(path: &Path) -> Result<Kubeconfig> {
-    // kube-rs also reads UTF-16, and panics if half a character is missing.
-    if let Ok(bytes) = std::fs::read(path)
-        && (bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]))
-        && !bytes.len().is_multiple_of(2)
-    {
-        let path = path.display();
-        return Err(Error::failed(format!(
-            "error loading config file \"{path}\": it is not a text file"
-        )));
-    }
-    let mut config = Kubeconfig::read_from(path).map_err(|error| loading(path, &error))?;
-    // `kubectl config set-cluster` writes an empty current context, which must not hide the one of a later file.
-    config.current_context = config.current_context.filter(|name| !name.is_empty());
-    Ok(config)
+    let text = input::text(path).map_err(|error| loading(path, &reason(&error)))?;
+    kubeconfig_file::parse(&text, path.parent().unwrap_or(path)).map_err(|why| loading(path, &why))
 }
 
-fn loading(path: &Path, error: &KubeconfigError) -> Error {
-    let why = match error {
-        KubeconfigError::ReadConfig(error, _) => reason(error),
-        KubeconfigError::Parse(error) => parse_fault(error),
-        other => other.to_string(),
-    };
+fn loading(path: &Path, why: &str) -> Error {
     Error::failed(format!("error loading config file \"{}\": {why}", path.display()))
-}
-
-/// The error and its position, without an excerpt, because a kubeconfig contains secrets.
-fn parse_fault(error: &serde_yaml::Error) -> String {
-    let text = error.without_snippet().to_string();
-    text.lines().next().unwrap_or_default().trim().to_owned()
-}
-
-/// The error text of the operating system, without Rust's error number: `no such file or directory`.
-pub(super) fn reason(error: &std::io::Error) -> String {
-    let text = error.to_string();
-    let text = text.split(" (os error").next().unwrap_or(&text);
-    let mut letters = text.chars();
-    letters
-        .next()
-        .map(|first| first.to_lowercase().chain(letters).collect())
-        .unwrap_or_default()
 }
 
 /// The names in the kubeconfig files, for completion.

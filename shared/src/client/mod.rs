@@ -20,6 +20,7 @@ mod decoded;
 mod exec;
 mod item;
 mod kubeconfig;
+mod kubeconfig_file;
 mod log;
 mod managed;
 mod pace;
@@ -146,6 +147,20 @@ impl Connection {
     /// Shows a warning once per run. Escapes the text.
     pub fn warn_once(&self, text: &str) {
         self.warnings.say(text);
+    }
+
+    /// The same connection, whose responses keep `managedFields`.
+    pub fn with_managed_fields(&self) -> Self {
+        let inner = self.client.clone();
+        let service = tower::service_fn(move |mut request: http::Request<kube::client::Body>| {
+            request.extensions_mut().insert(ManagedFields::Bounded);
+            let inner = inner.clone();
+            async move { inner.send(request).await }
+        });
+        Self {
+            client: kube::Client::new(service, &self.namespace),
+            ..self.clone()
+        }
     }
 
     /// The error as kubectl would print it.

@@ -136,6 +136,7 @@ impl Session {
         let started = Instant::now();
         let line = format!("{} {}{}", request.method(), self.server, request.uri());
         let bound = Bound::new(&request, self.limits);
+        let managed_fields = request.extensions().get().copied().unwrap_or(self.managed_fields);
         let answer = bound.wait(client.send(request)).await;
         let took = started.elapsed().as_millis();
         let response = match answer {
@@ -157,7 +158,7 @@ impl Session {
         let received = response.extensions().get::<Received>().cloned().unwrap_or_default();
         let response = with_retry_after(response);
         let is_json = is_json(&response);
-        Ok(response.map(|body| Trimmed::new(bound.body(body, received), self.managed_fields, is_json)))
+        Ok(response.map(|body| Trimmed::new(bound.body(body, received), managed_fields, is_json)))
     }
 
     /// Adds the proxy to an error, if there is one.

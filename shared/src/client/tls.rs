@@ -7,8 +7,8 @@ use rustls::pki_types::ServerName;
 use rustls::sign::CertifiedKey;
 
 use super::choice::Choice;
-use super::kubeconfig::reason;
 use crate::error::{Error, Result};
+use crate::input::reason;
 use crate::tls::{Tls, Trust, identity};
 
 #[derive(Debug, Clone)]
@@ -80,7 +80,7 @@ pub(super) fn authority(cluster: &Cluster) -> Result<Option<Vec<u8>>> {
     }
     let path = cluster.certificate_authority.as_deref().filter(|path| !path.is_empty());
     path.map(|path| {
-        std::fs::read(path).map_err(|error| {
+        crate::input::bytes(path.as_ref()).map_err(|error| {
             let why = reason(&error);
             Error::failed(format!(
                 "unable to read certificate-authority {path} due to open {path}: {why}"
@@ -109,7 +109,7 @@ fn client_files(choice: &Choice) -> Result<[Option<Vec<u8>>; 2]> {
         let given = |text: &&str| !text.is_empty();
         match (data.filter(given), path.filter(given)) {
             (Some(data), _) => base64(data, &format!("{what}-data")).map(Some),
-            (None, Some(path)) => std::fs::read(path).map(Some).map_err(|error| {
+            (None, Some(path)) => crate::input::bytes(path.as_ref()).map(Some).map_err(|error| {
                 let (name, why) = (&choice.user_name, reason(&error));
                 Error::failed(format!(
                     "unable to read {what} {path} for {name} due to open {path}: {why}"

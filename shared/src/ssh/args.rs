@@ -3,7 +3,10 @@
 use std::path::PathBuf;
 
 use super::address::is_address;
-use crate::error::Error;
+use crate::{
+    args::{NODE, without_kind},
+    error::Error,
+};
 
 /// The flags of all plugins that connect to nodes, to be flattened into the flags of a plugin.
 #[derive(clap::Args, Debug, Clone, Default, PartialEq, Eq)]
@@ -35,6 +38,23 @@ pub struct SshArgs {
 }
 
 impl SshArgs {
+    /// The flags with which another command connects to the wanted nodes in the same way.
+    pub fn flags(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
+        let mut flags: Vec<String> = Vec::new();
+        flags.extend(
+            self.ssh_identity
+                .iter()
+                .map(|file| format!("--ssh-identity={}", file.display())),
+        );
+        flags.extend(self.ssh_user.iter().map(|user| format!("--ssh-user={user}")));
+        flags.extend(self.ssh_port.iter().map(|port| format!("--ssh-port={port}")));
+        flags.extend(self.ssh_options.iter().map(|option| format!("--ssh-option={option}")));
+        let hosts = self.ssh_hosts.iter().filter(|(name, _)| is_wanted(name));
+        flags.extend(hosts.map(|(name, address)| format!("--ssh-host={name}={address}")));
+        flags.extend(self.sudo.then(|| "--sudo".to_owned()));
+        flags
+    }
+
     /// Whether `ssh` must not ask the user: `--ssh-option=BatchMode=yes`. `ssh` uses the first value.
     pub(super) fn is_batch(&self) -> bool {
         let mut options = self.ssh_options.iter().filter_map(|option| option.split_once('='));
@@ -67,7 +87,9 @@ fn parse_option(text: &str) -> Result<String, String> {
 
 fn parse_host(text: &str) -> Result<(String, String), String> {
     match text.split_once('=') {
-        Some((node, address)) if !node.is_empty() && is_address(address) => Ok((node.to_owned(), address.to_owned())),
+        Some((node, address)) if !node.is_empty() && is_address(address) => {
+            Ok((without_kind(NODE, node).to_owned(), address.to_owned()))
+        }
         Some((node, _)) if !node.is_empty() => {
             Err("ADDRESS must be an IP address, a host name or a Host of ssh_config".to_owned())
         }

@@ -5,15 +5,20 @@
 //! change the window title or hide a line.
 
 mod findings;
+mod invocation;
 mod live;
 mod shell;
 mod sink;
 mod style;
+mod tables;
 mod text;
+mod version;
 mod words;
 
+pub(crate) use invocation::Invocation;
+pub use invocation::{given_flags, rerun, target_flags};
 pub use live::Live;
-pub use shell::{command, quoted};
+pub use shell::{command, command_on, quoted};
 pub use style::Styles;
 pub(crate) use text::is_hidden;
 pub use text::{Escaped, broken, escape};
@@ -51,6 +56,8 @@ struct Environment {
     width: usize,
     /// `COLUMNS`.
     given_width: Option<usize>,
+    /// The value of [`version::VARIABLE`].
+    output_version: Option<String>,
 }
 
 /// Columns and lines of the terminal on stderr.
@@ -256,6 +263,11 @@ impl Ui {
         self.inner.env.stdout_tty
     }
 
+    /// Whether the reader of stdout also sees stderr: on a terminal, or after `2>&1`.
+    pub fn is_one_stream(&self) -> bool {
+        (self.inner.env.stdout_tty && self.inner.env.stderr_tty) || sink::is_one_file()
+    }
+
     /// Whether a block of lines can be redrawn.
     pub fn can_redraw(&self) -> bool {
         self.inner.env.stderr_tty && !self.inner.env.dumb
@@ -320,6 +332,7 @@ impl Environment {
             dumb: dumb || unknown || !able,
             width: given.or(columns).unwrap_or(80),
             given_width: given,
+            output_version: set(version::VARIABLE),
         }
     }
 }

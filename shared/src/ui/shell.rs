@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::escape;
+use super::{escape, target_flags};
 
 /// Quotes an argument for a POSIX shell (bash, zsh, dash; also for PowerShell if it contains no quote). Plain text
 /// stays unchanged, everything else is put in single quotes. Characters that control a terminal are escaped first: the
@@ -19,7 +19,47 @@ pub fn quoted(argument: &str) -> String {
 
 /// A command with [`quoted`] arguments. `words` are the program and its subcommands. An argument from the cluster can
 /// look like a flag, so pass it after its own flag (`-n NAME`) or with its kind (`deployment/NAME`).
+///
+/// A command of kubectl or of a plugin gets the [`target_flags`], so that it goes to the same cluster as this run.
 pub fn command<'a>(words: &str, arguments: impl IntoIterator<Item = &'a str>) -> String {
+    let arguments: Vec<&str> = arguments.into_iter().collect();
+    match words.starts_with("kubectl ") {
+        true => aimed(words, &arguments, &target_flags()),
+        false => line(words, arguments),
+    }
+}
+
+/// A [`command`] about one object: `WORDS KIND/NAME -n NAMESPACE MORE`.
+pub fn command_on(words: &str, kind: &str, name: &str, namespace: Option<&str>, more: &[&str]) -> String {
+    let object = format!("{kind}/{name}");
+    let place = namespace.into_iter().flat_map(|namespace| ["-n", namespace]);
+    command(
+        words,
+        [object.as_str()].into_iter().chain(place).chain(more.iter().copied()),
+    )
+}
+
+fn aimed(words: &str, arguments: &[&str], target: &[String]) -> String {
+    let target = target.iter().map(String::as_str);
+    let is_user = |flag: &str| flag.starts_with("--user=");
+    // `kubectl create rolebinding` has its own --user, which would grant the role to that user.
+    if words.starts_with("kubectl create ") && words.ends_with("rolebinding") && target.clone().any(is_user) {
+        let others = target.clone().filter(|flag| !is_user(flag));
+        let manifest = line(words, arguments.iter().copied().chain(others));
+        return format!(
+            "{manifest} --dry-run=client -o yaml | {}",
+            line("kubectl create -f -", target)
+        );
+    }
+    let end = arguments.iter().position(|word| *word == "--");
+    let (own, passed_on) = arguments.split_at(end.unwrap_or(arguments.len()));
+    line(
+        words,
+        own.iter().copied().chain(target).chain(passed_on.iter().copied()),
+    )
+}
+
+pub(super) fn line<'a>(words: &str, arguments: impl IntoIterator<Item = &'a str>) -> String {
     let mut line = words.to_owned();
     for argument in arguments {
         // Writing to a String cannot fail.
@@ -65,6 +105,23 @@ mod tests {
             ["statefulset/x;curl evil", "-n", "shop", "--replicas=0"],
         );
         assert_eq!(line, "kubectl scale 'statefulset/x;curl evil' -n shop --replicas=0");
+    }
+
+    #[test]
+    fn the_target_reaches_kubectl_itself() {
+        let target = ["--user=a b".to_owned()];
+        assert_eq!(
+            aimed("kubectl exec", &["pod/p", "--", "ls"], &target),
+            "kubectl exec pod/p '--user=a b' -- ls"
+        );
+        assert_eq!(
+            aimed("kubectl create rolebinding", &["r"], &target),
+            "kubectl create rolebinding r --dry-run=client -o yaml | kubectl create -f - '--user=a b'"
+        );
+        assert_eq!(
+            command_on("kubectl delete", "role", "--all", Some("a"), &[]),
+            "kubectl delete role/--all -n a"
+        );
     }
 
     /// A real shell reads each as one word, and runs none of it.

@@ -166,3 +166,16 @@ fn put(out: Out, text: &str, failed: &OnceLock<WriteFault>) {
         }
     }
 }
+
+/// Whether stdout and stderr are the same file or pipe.
+#[cfg(unix)]
+pub(super) fn is_one_file() -> bool {
+    use std::os::unix::fs::MetadataExt as _;
+    let identity = |path: &str| std::fs::metadata(path).ok().map(|file| (file.dev(), file.ino()));
+    identity("/dev/fd/1").is_some_and(|out| Some(out) == identity("/dev/fd/2"))
+}
+
+#[cfg(not(unix))]
+pub(super) fn is_one_file() -> bool {
+    false
+}

@@ -137,11 +137,7 @@ const COMMANDS: [&str; 9] = [
 fn words(line: &str) -> Box<dyn Iterator<Item = textwrap::core::Word<'_>> + '_> {
     let mut rest = line;
     Box::new(std::iter::from_fn(move || {
-        let quoted = COMMANDS.iter().find_map(|start| {
-            let command = rest.strip_prefix(start)?;
-            Some(start.len() + command.find('\'')?)
-        });
-        let from = quoted.unwrap_or_default();
+        let from = command_length(line.strip_suffix(rest)?, rest).unwrap_or_default();
         // Up to the next word, with the blanks before it.
         let blank = from + rest.get(from..)?.find(' ').unwrap_or(rest.len() - from);
         let blanks = rest.get(blank..)?;
@@ -150,6 +146,25 @@ fn words(line: &str) -> Box<dyn Iterator<Item = textwrap::core::Word<'_>> + '_> 
         rest = next;
         (!word.is_empty()).then(|| textwrap::core::Word::from(word))
     }))
+}
+
+/// The length of the command at the start of `text`. Half of a command can be valid, and lack the flags for the cluster.
+fn command_length(before: &str, text: &str) -> Option<usize> {
+    let follows_colon = || pieces(before.trim_end()).filter(|piece| !is_color(piece)).last() == Some(":");
+    if (text.starts_with("kubectl ") || text.starts_with("alias ")) && follows_colon() {
+        return Some(text.len());
+    }
+    COMMANDS
+        .iter()
+        .find(|start| text.trim_start_matches('(').starts_with(**start))?;
+    // A quote after a blank begins an argument. In one, `'\''` stands for a quote.
+    let masked = text.replace("'\\''", "____");
+    let mut is_in_argument = false;
+    masked.match_indices('\'').skip(1).find_map(|(at, _)| {
+        let was_in_argument = is_in_argument;
+        is_in_argument = !was_in_argument && masked[..at].ends_with(' ');
+        (!was_in_argument && !is_in_argument).then_some(at)
+    })
 }
 
 /// The last column in which the text after a label can begin.
@@ -224,6 +239,16 @@ mod tests {
             broken("\x1b[31m*\x1b[0m one two three", 11),
             "\x1b[31m*\x1b[0m one two\n  three"
         );
+    }
+
+    #[test]
+    fn a_command_keeps_its_flags_in_its_line() {
+        let command = r"kubectl patch pv/a -p '{ }' '--context=it'\''s me' --as=b";
+        assert_eq!(
+            broken(&format!("run '{command}' now"), 12),
+            format!("run\n'{command}'\nnow")
+        );
+        assert_eq!(broken(&format!("hint: {command}"), 12), format!("hint:\n{command}"));
     }
 
     #[test]

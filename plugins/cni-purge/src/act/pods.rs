@@ -20,6 +20,7 @@ use upkeep::{
     client::Connection,
     error::{describe, status},
     report::ObjRef,
+    ui::command,
 };
 
 use crate::decide::removal::outcome::ObjectLeft;
@@ -43,7 +44,10 @@ pub async fn deleted(connection: &Connection, uids: &BTreeSet<&str>) -> Result<V
     }
     let object = |name| ObjectLeft {
         name,
-        reason: "kubelet has not finished their deletion ('kubectl finalize pod NAME' shows why)".to_owned(),
+        reason: format!(
+            "kubelet has not finished their deletion ('{}' shows why)",
+            command("kubectl finalize pod NAME", [])
+        ),
     };
     Ok(left.into_values().map(object).collect())
 }

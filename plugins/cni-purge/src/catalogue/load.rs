@@ -1,12 +1,12 @@
 //! Reads the catalogue. The built-in entries are `catalogue/*.yaml`. A file of the user (`--catalogue`) has the same
 //! form and takes precedence.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{collections::BTreeSet, path::Path};
 
-use upkeep::{Error, Result};
+use upkeep::{Error, Exit, Result, input};
 use wildmatch::WildMatch;
 
-use super::{Entry, PLUGIN_FOLDERS, Role};
+use super::{Entry, PLUGIN_FOLDERS, Pattern, Role};
 
 pub(super) const BUILT_IN: [(&str, &str); 11] = [
     ("calico.yaml", include_str!("../../catalogue/calico.yaml")),
@@ -60,6 +60,9 @@ const SHARED: [&str; 28] = [
 /// Resources that an entry cannot list as its objects: a deletion would also remove what belongs to others.
 const KEPT: [&str; 3] = ["namespaces", "nodes", "customresourcedefinitions.apiextensions.k8s.io"];
 
+/// Patterns need far more memory than their text, so they are counted before they are compiled.
+const MAX_PATTERNS: usize = 2_000;
+
 const FORMAT: &str =
     "see https://github.com/kubectl-upkeep/kubectl-upkeep/tree/main/plugins/cni-purge/catalogue#readme";
 
@@ -102,6 +105,12 @@ impl Catalogue {
     /// The entry with this name.
     pub fn entry(&self, name: &str) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.name == name)
+    }
+
+    /// The name of the entry that a user means: `calico` for `Calico`. An unknown name stays as it is.
+    pub fn spelling<'a>(&'a self, typed: &'a str) -> &'a str {
+        let similar = || self.entries.iter().find(|entry| entry.name.eq_ignore_ascii_case(typed));
+        self.entry(typed).or_else(similar).map_or(typed, |entry| &entry.name)
     }
 
     /// All CNIs, without the programs that only look similar.
@@ -167,25 +176,23 @@ fn is_own(file: &str) -> bool {
 }
 
 fn read(path: &Path) -> Result<String> {
-    let name = path.display();
-    let failed = |error| Error::usage(format!("cannot read {name}")).caused_by(error);
-    // Before it is opened: opening a pipe waits for a writer.
-    if !fs::metadata(path).map_err(failed)?.is_file() {
-        return Err(Error::usage(format!("{name} is not a regular file"))
-            .hint("save its content to a file, and pass that file"));
+    let text = input::read(path, Exit::Usage)?;
+    // `parse` reports invalid YAML.
+    let documents: Vec<serde_json::Value> = input::documents(&text).unwrap_or_default();
+    if documents.iter().map(Pattern::count_in).sum::<usize>() > MAX_PATTERNS {
+        let name = path.display();
+        return Err(Error::usage(format!("cannot use {name}: it has more than {MAX_PATTERNS} patterns")).hint(FORMAT));
     }
-    fs::read_to_string(path).map_err(failed)
+    Ok(text)
 }
 
 fn parse(name: &str, text: &str) -> Result<Vec<Entry>> {
-    serde_yaml::from_str(text).map_err(|error| {
-        // The other lines quote the file.
-        let error = error.to_string();
-        let first = error.lines().next().unwrap_or_default();
+    let lists = input::documents::<Vec<Entry>>(text).map_err(|why| {
         Error::usage(format!("cannot use {name}: it is not a list of CNIs"))
-            .caused_by(first.trim_start_matches("error: "))
+            .caused_by(why)
             .hint(FORMAT)
-    })
+    })?;
+    Ok(lists.into_iter().flatten().collect())
 }
 
 #[cfg(test)]
@@ -199,11 +206,31 @@ mod tests {
     fn with(text: &str) -> Result<Catalogue> {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("own.yaml");
-        fs::write(&file, text).unwrap();
+        std::fs::write(&file, text).unwrap();
         Catalogue::built_in().unwrap().with_file(&file)
     }
 
     const OWN: &str = "- {name: own, title: Own, role: cni, sources: []}\n";
+
+    #[test]
+    fn patterns_have_limits() {
+        let too_large = Pattern::try_from("(a{400}){400}".to_owned()).unwrap_err();
+        assert!(too_large.contains("is too large"), "{too_large}");
+        assert!(Pattern::try_from(".{1,253}".to_owned()).is_ok());
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, "- a+\n".repeat(MAX_PATTERNS + 1)).unwrap();
+        assert!(
+            read(file.path())
+                .unwrap_err()
+                .to_string()
+                .ends_with("more than 2000 patterns")
+        );
+    }
+
+    #[test]
+    fn names_can_have_capitals() {
+        assert_eq!(Catalogue::built_in().unwrap().spelling("Calico"), "calico");
+    }
 
     #[test]
     fn entries_of_the_user_come_first_and_replace_others() {
@@ -264,7 +291,7 @@ mod tests {
         }
         let folder = tempfile::tempdir().unwrap();
         let of = |path: &Path| Catalogue::default().with_file(path).unwrap_err().to_string();
-        assert!(of(folder.path()).contains("is not a regular file"));
+        assert!(of(folder.path()).contains("cannot read"));
         assert!(of(&folder.path().join("none")).contains("cannot read"));
     }
 

@@ -2,8 +2,12 @@
 
 use std::fmt;
 
-use regex_lite::Regex;
+use regex_lite::{Regex, RegexBuilder};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// The memory of one compiled pattern, in bytes. `.{1,253}` fits, `(a{400}){400}` does not.
+const MAX_SIZE: usize = 64 << 10;
 
 /// A regular expression that matches a whole name, never a part of it.
 #[derive(Debug, Clone, Deserialize, Serialize)]
@@ -15,6 +19,16 @@ pub struct Pattern {
 }
 
 impl Pattern {
+    /// How many texts of a document would be compiled if they were patterns.
+    pub fn count_in(document: &Value) -> usize {
+        match document {
+            Value::String(text) => usize::from(!is_plain(text)),
+            Value::Array(all) => all.iter().map(Self::count_in).sum(),
+            Value::Object(fields) => fields.values().map(Self::count_in).sum(),
+            _ => 0,
+        }
+    }
+
     /// Whether it matches the whole name.
     pub fn matches(&self, name: &str) -> bool {
         match &self.regex {
@@ -28,17 +42,19 @@ impl TryFrom<String> for Pattern {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_:/ ".contains(&byte);
-        if text.bytes().all(is_plain) {
+        if is_plain(&text) {
             return Ok(Self { text, regex: None });
         }
         // Alone first: `a)|(b` would be valid between the parentheses, and match parts of names.
-        let regex = Regex::new(&text).and_then(|_| Regex::new(&format!("^(?:{text})$")));
+        let regex = compile(&text).and_then(|_| compile(&format!("^(?:{text})$")));
         match regex {
             Ok(regex) => Ok(Self {
                 text,
                 regex: Some(regex),
             }),
+            Err(error) if error.to_string().contains("size limit") => Err(format!(
+                "the pattern {text:?} is too large: use + or * instead of long repetitions"
+            )),
             Err(error) => Err(format!("{text:?} is not a regular expression: {error}")),
         }
     }
@@ -54,6 +70,15 @@ impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.text)
     }
+}
+
+fn is_plain(text: &str) -> bool {
+    text.bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b"-_:/ ".contains(&byte))
+}
+
+fn compile(text: &str) -> Result<Regex, regex_lite::Error> {
+    RegexBuilder::new(text).size_limit(MAX_SIZE).build()
 }
 
 #[cfg(test)]

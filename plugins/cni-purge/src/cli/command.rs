@@ -138,6 +138,10 @@ mod tests {
         }
         for (line, mode) in [
             ("calico", None),
+            (
+                "calico --rescue=true --yes=true --sudo=true --dry-run=true",
+                Some(Mode::Rescue),
+            ),
             ("calico --nodes-only --dry-run", Some(Mode::NodesOnly)),
             ("--rescue --yes --node=a calico", Some(Mode::Rescue)),
         ] {

@@ -1,5 +1,7 @@
 //! The flags of this run for a command that its output proposes.
 
+use upkeep::ui::given_flags;
+
 use super::Cli;
 
 impl Cli {
@@ -15,24 +17,10 @@ impl Cli {
         self.access(|_| true)
     }
 
-    /// The flags for access to the cluster and to some nodes.
+    /// The flags for access to some nodes. [`upkeep::ui::command`] adds those for the cluster.
     fn access(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
-        let (kube, ssh) = (&self.kube, &self.ssh);
-        let mut flags = Vec::new();
-        flags.extend(kube.context.iter().map(|name| format!("--context={name}")));
-        for (flag, file) in [
-            ("kubeconfig", &kube.kubeconfig),
-            ("catalogue", &self.catalogue),
-            ("ssh-identity", &ssh.ssh_identity),
-        ] {
-            flags.extend(file.iter().map(|file| format!("--{flag}={}", file.display())));
-        }
-        flags.extend(ssh.ssh_user.iter().map(|user| format!("--ssh-user={user}")));
-        flags.extend(ssh.ssh_port.iter().map(|port| format!("--ssh-port={port}")));
-        flags.extend(ssh.ssh_options.iter().map(|option| format!("--ssh-option={option}")));
-        let hosts = ssh.ssh_hosts.iter().filter(|(name, _)| is_wanted(name));
-        flags.extend(hosts.map(|(name, address)| format!("--ssh-host={name}={address}")));
-        flags.extend(ssh.sudo.then(|| "--sudo".to_owned()));
+        let mut flags = given_flags(&["catalogue"]);
+        flags.extend(self.ssh.flags(is_wanted));
         flags
     }
 }
@@ -47,9 +35,6 @@ mod tests {
     fn what_was_given_is_given_again() {
         let node = "--node=cp1";
         let access = [
-            "--context=prod",
-            "--kubeconfig=prod.yaml",
-            "--catalogue=more.yaml",
             "--ssh-identity=my key",
             "--ssh-user=admin",
             "--ssh-port=2222",

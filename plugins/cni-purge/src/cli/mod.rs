@@ -13,7 +13,7 @@ use clap::{
 };
 use clap_complete::engine::ArgValueCompleter;
 use upkeep::{
-    args::{KubeArgs, parse_duration},
+    args::{KubeArgs, NODE, parse_duration, without_kind},
     output::Format,
     ssh::SshArgs,
 };
@@ -73,6 +73,7 @@ Exit codes:
     version = upkeep::about::version(env!("CARGO_PKG_VERSION"), env!("UPKEEP_COMMIT")),
     after_help = EXAMPLES,
     args_override_self = true,
+    mut_args = upkeep::args::switch,
     override_usage = "kubectl cni-purge list [CNI...] [flags]\n       kubectl cni-purge doctor [flags]\n       \
                       kubectl cni-purge explain [CHECK|CNI]\n       \
                       kubectl cni-purge CNI --nodes-only|--rescue [flags]"
@@ -133,7 +134,7 @@ impl Cli {
     /// The names of `--node`, without the prefix that kubectl also accepts.
     pub fn chosen_nodes(&self) -> Vec<&str> {
         let names = self.nodes.iter();
-        names.map(|name| name.strip_prefix("node/").unwrap_or(name)).collect()
+        names.map(|name| without_kind(NODE, name)).collect()
     }
 }
 

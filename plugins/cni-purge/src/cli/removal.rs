@@ -1,6 +1,9 @@
 //! The flags for the removal of a CNI.
 
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{
+    ValueEnum as _,
+    builder::{PossibleValuesParser, TypedValueParser},
+};
 use upkeep::args::DryRun;
 
 use crate::decide::target::Mode;
@@ -46,9 +49,7 @@ impl RemovalArgs {
 
 /// Without the descriptions of [`DryRun`]: here, the API server is not asked.
 fn dry_runs() -> impl TypedValueParser<Value = DryRun> {
-    PossibleValuesParser::new(["none", "client", "server"]).map(|value| match value.as_str() {
-        "none" => DryRun::None,
-        "client" => DryRun::Client,
-        _ => DryRun::Server,
-    })
+    let values = DryRun::value_variants().iter().filter_map(DryRun::to_possible_value);
+    PossibleValuesParser::new(values.map(|value| value.help(None::<&str>)))
+        .try_map(|value| DryRun::from_str(&value, false))
 }

@@ -47,12 +47,18 @@ pub fn cluster_refusals(cluster: &Cluster, target: &Target<'_>) -> Vec<Refusal> 
     // server, kubelet starts only static pods, so the agent of an installed CNI does not run.
     if let Some(why) = cluster.unread.get("daemonsets") {
         let reason = format!("cannot read from the API server whether it is still installed: {why}");
-        return vec![Refusal::new(reason, "'kubectl get daemonsets -A' has to work first")];
+        return vec![Refusal::new(
+            reason,
+            format!("'{}' has to work first", command("kubectl get daemonsets -A", [])),
+        )];
     }
     // Some of their addresses can be on links of the CNI.
     if let Some(why) = cluster.unread.get("nodes") {
         let reason = format!("cannot read the addresses of nodes from the API server: {why}");
-        return vec![Refusal::new(reason, "'kubectl get nodes' has to work first")];
+        return vec![Refusal::new(
+            reason,
+            format!("'{}' has to work first", command("kubectl get nodes", [])),
+        )];
     }
     let is_agent = |agent: &&Agent| {
         let mut names = target.entries().flat_map(|entry| &entry.daemonsets);

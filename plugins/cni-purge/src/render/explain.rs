@@ -3,7 +3,7 @@
 use serde::Serialize;
 use upkeep::{
     Exit, Result,
-    output::{self, Format, table},
+    output::{self, Format},
     ui::Ui,
 };
 
@@ -26,13 +26,10 @@ pub fn all(ui: &Ui, format: Format, checks: &[Check], catalogue: &Catalogue) -> 
         return Ok(Exit::Done);
     }
     let cells = |check: &Check| vec![check.id.clone(), check.levels.clone(), check.title.clone()];
-    ui.data(&table(
-        &["CHECK", "LEVELS", "PROBLEM"],
-        checks.iter().map(cells).collect(),
-    ));
+    ui.data(&ui.table(&["CHECK", "LEVELS", "PROBLEM"], checks.iter().map(cells).collect()));
     ui.data("");
     let cells = |entry: &Entry| vec![entry.name.clone(), entry.title.clone()];
-    ui.data(&table(&["CNI", "TITLE"], catalogue.cnis().map(cells).collect()));
+    ui.data(&ui.table(&["CNI", "TITLE"], catalogue.cnis().map(cells).collect()));
     Ok(Exit::Done)
 }
 

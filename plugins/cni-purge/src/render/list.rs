@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use upkeep::{
     Exit, Result,
-    output::{self, Format, table},
+    output::{self, Format},
     ui::{Styles, Ui, escape, list},
 };
 
@@ -76,7 +76,7 @@ pub fn show(ui: &Ui, format: Format, list: &List, unread: &[Unread], exit: Exit)
     if rows.is_empty() {
         ui.data(list.nothing);
     } else {
-        ui.data(&cells(ui.out_styles(), rows));
+        ui.data(&cells(ui, rows));
         notes(ui, format == Format::Wide, rows);
     }
     if let Some(hint) = &list.hint {
@@ -86,7 +86,8 @@ pub fn show(ui: &Ui, format: Format, list: &List, unread: &[Unread], exit: Exit)
     Ok(exit)
 }
 
-fn cells(styles: &Styles, rows: &[Row]) -> String {
+fn cells(ui: &Ui, rows: &[Row]) -> String {
+    let styles = ui.out_styles();
     let headers = ["NODE", "CNI", "STATE", "PODS"].into_iter();
     let headers: Vec<&str> = headers.chain(COLUMNS.iter().map(|(header, _)| *header)).collect();
     let cells = |row: &Row| -> Vec<String> {
@@ -99,7 +100,7 @@ fn cells(styles: &Styles, rows: &[Row]) -> String {
         let counts = COLUMNS.iter().map(|column| count(column, &row.counts));
         first.into_iter().chain(counts).collect()
     };
-    table(&headers, rows.iter().map(cells).collect())
+    ui.table(&headers, rows.iter().map(cells).collect())
 }
 
 fn state(styles: &Styles, state: State) -> String {

@@ -1,20 +1,14 @@
 //! The certificates that the operator has given, and the variables that etcdctl needs for the same access.
 
-use std::{
-    io::Read as _,
-    path::{Path, PathBuf},
-};
+use std::path::{Path, PathBuf};
 
 use upkeep::{
-    Error, Result,
+    Error, Result, input,
     tls::{Shown, Tls, Trust, identity, roots},
 };
 use upkeep_etcd::without_user;
 
 use crate::{cli::Cli, facts::Credentials};
-
-/// The maximum size of a file with certificates or a key, in bytes.
-const MAX_FILE: u64 = 1 << 20;
 
 /// The contents of `--cacert`, `--cert` and `--key`. They are read once, because a pipe has its content only once.
 pub struct Files {
@@ -85,21 +79,9 @@ fn given(file: &Option<PathBuf>) -> Option<&PathBuf> {
 }
 
 fn read(flag: &str, file: &Path) -> Result<Vec<u8>> {
-    let failed = || Error::failed(format!("cannot read {flag} {}", file.display()));
-    let content = content(file).map_err(|error| failed().caused_by(error))?;
-    match content.len() as u64 > MAX_FILE {
-        true => Err(failed().caused_by("it is larger than 1 MiB, so it is not a certificate or key")),
-        false => Ok(content),
-    }
-}
-
-/// The beginning of a file: devices have no end.
-fn content(file: &Path) -> std::io::Result<Vec<u8>> {
-    let mut content = Vec::new();
-    std::fs::File::open(file)?
-        .take(MAX_FILE + 1)
-        .read_to_end(&mut content)?;
-    Ok(content)
+    input::bytes(file).map_err(|error| {
+        Error::failed(format!("cannot read {flag} {}", file.display())).caused_by(input::reason(&error))
+    })
 }
 
 /// The variables of etcdctl that have another value than the flags.

@@ -14,6 +14,7 @@ use upkeep::{
     args::{KubeArgs, parse_duration},
     output::Format,
     ssh::SshArgs,
+    ui::{command, given_flags},
 };
 
 use crate::{catalogue, render::Form};
@@ -80,6 +81,7 @@ Exit codes:
     version = upkeep::about::version(env!("CARGO_PKG_VERSION"), env!("UPKEEP_COMMIT")),
     after_help = EXAMPLES,
     args_override_self = true,
+    mut_args = upkeep::args::switch,
     override_usage = "kubectl etcd-status [flags]\n       kubectl etcd-status explain [CHECK]\n       \
                       kubectl etcd-status hosts [NODE...] [flags]\n       \
                       kubectl etcd-status what-if CHANGE... [flags]"
@@ -175,6 +177,13 @@ impl Cli {
     /// Whether to connect to nodes.
     pub fn uses_ssh(&self) -> bool {
         self.by_ssh || self.ssh != SshArgs::default()
+    }
+
+    /// A command of this plugin that reaches etcd and its nodes in the same way.
+    pub fn same_access(&self, words: &str) -> String {
+        let mut flags = given_flags(&["endpoints", "cacert", "cert", "key", "ssh"]);
+        flags.extend(self.ssh.flags(|_| true));
+        command(words, flags.iter().map(String::as_str))
     }
 
     /// Whether to query endpoints instead of the API server. Flags that name a cluster are stronger than

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use upkeep::ui::command;
+
 use super::rows::endpoints;
 use crate::facts::Kubernetes;
 
@@ -81,7 +83,10 @@ pub fn without_pods(kubernetes: &Kubernetes) -> (String, String) {
 fn managed(provider: &str) -> (String, String) {
     (
         format!("the control plane is managed by {provider}: you cannot query its etcd"),
-        "see what the API server reports about etcd: 'kubectl get --raw \"/readyz?verbose\"'".to_owned(),
+        format!(
+            "see what the API server reports about etcd: '{}'",
+            command("kubectl get --raw \"/readyz?verbose\"", [])
+        ),
     )
 }
 

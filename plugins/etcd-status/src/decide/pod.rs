@@ -1,6 +1,6 @@
 //! How the etcdctl commands of the hints can be run.
 
-use upkeep::ui::command;
+use upkeep::ui::{command, quoted};
 
 use super::rows::{Row, State, is_plain};
 use crate::facts::{Facts, Machine, Pod};
@@ -54,7 +54,10 @@ fn alias(pod: &Pod, place: Place) -> Option<String> {
     let etcdctl = format!("etcdctl --cacert={ca} --cert={certificate} --key={key}");
     let here = format!("# on node {}, as root", pod.node);
     Some(match place {
-        Place::Pod => format!("alias etcdctl='kubectl exec -n kube-system {} -- {etcdctl}'", pod.name),
+        Place::Pod => {
+            let exec = command("kubectl exec", ["-n", "kube-system", &pod.name, "--"]);
+            format!("alias etcdctl={}", quoted(&format!("{exec} {etcdctl}")))
+        }
         Place::Container => format!("alias etcdctl='crictl exec $(crictl ps -q --name etcd) {etcdctl}'    {here}"),
         Place::Node => format!("alias etcdctl='{etcdctl}'    {here}"),
     })

@@ -1,10 +1,6 @@
 //! The descriptions of the checks.
 
-use upkeep::{
-    Exit, Result,
-    output::{self, table},
-    ui::Ui,
-};
+use upkeep::{Exit, Result, output, ui::Ui};
 
 use super::Form;
 use crate::catalogue::Entry;
@@ -18,10 +14,7 @@ pub fn all(ui: &Ui, form: Option<Form>, entries: &[Entry]) -> Result<Exit> {
         Some(form) => ui.document(&output::document(form, &entries)?),
         None => {
             let cells = |entry: &Entry| vec![entry.id.clone(), entry.levels.clone(), entry.title.clone()];
-            ui.data(&table(
-                &["CHECK", "LEVELS", "PROBLEM"],
-                entries.iter().map(cells).collect(),
-            ));
+            ui.data(&ui.table(&["CHECK", "LEVELS", "PROBLEM"], entries.iter().map(cells).collect()));
         }
     }
     Ok(Exit::Done)

@@ -2,8 +2,7 @@
 
 use serde::Serialize;
 use upkeep::{
-    Exit, Result,
-    output::{self, table},
+    Exit, Result, output,
     ui::{Ui, escape},
 };
 
@@ -43,7 +42,7 @@ pub fn show(ui: &Ui, form: Option<Form>, hosts: &[HostState]) -> Result<Exit> {
             text(&host.tools.join(",")),
         ]
     };
-    ui.data(&table(
+    ui.data(&ui.table(
         &["NODE", "ADDRESS", "FROM", "USER", "ROOT", "TOOLS"],
         hosts.iter().map(cells).collect(),
     ));

@@ -1,11 +1,7 @@
 //! How many members a cluster of each size can lose.
 
 use serde::Serialize;
-use upkeep::{
-    Exit, Result,
-    output::{self, table},
-    ui::Ui,
-};
+use upkeep::{Exit, Result, output, ui::Ui};
 use upkeep_etcd::quorum::{quorum, tolerance};
 
 use super::Form;
@@ -41,10 +37,7 @@ pub fn print(ui: &Ui, form: Option<Form>) -> Result<Exit> {
             word.to_owned(),
         ]
     };
-    ui.data(&table(
-        &["VOTERS", "NEED", "CAN LOSE", ""],
-        sizes.iter().map(cells).collect(),
-    ));
+    ui.data(&ui.table(&["VOTERS", "NEED", "CAN LOSE", ""], sizes.iter().map(cells).collect()));
     Ok(Exit::Done)
 }
 

@@ -17,7 +17,9 @@ use crate::whatif::{Played, Topology};
 ///
 /// # Errors
 /// A document that cannot be written.
-pub fn steps(ui: &Ui, form: Option<Form>, topology: &Topology, played: &[Played]) -> Result<Exit> {
+///
+/// `status` is the command that shows the status.
+pub fn steps(ui: &Ui, form: Option<Form>, topology: &Topology, played: &[Played], status: &str) -> Result<Exit> {
     let is_fine = played
         .iter()
         .all(|played| played.step.is_done() && is_writable(topology, played.step.margin));
@@ -32,7 +34,9 @@ pub fn steps(ui: &Ui, form: Option<Form>, topology: &Topology, played: &[Played]
     } else {
         ui.data(&rows(ui, topology, played));
         if topology.is_read_only {
-            ui.prose("\nnow: an alarm is active, so etcd accepts no writes. 'kubectl etcd-status' shows the fix");
+            ui.prose(&format!(
+                "\nnow: an alarm is active, so etcd accepts no writes. '{status}' shows the fix"
+            ));
         }
         for played in played {
             if let Some(text) = remark(topology, played) {

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use super::{Choice, given};
 use crate::args::KubeArgs;
-use crate::client::kubeconfig::reason;
 use crate::error::{DEFAULT_SERVER, Error, Result};
+use crate::input::reason;
 
 /// The pod in which the plugin runs.
 #[derive(Debug, Clone, Default)]

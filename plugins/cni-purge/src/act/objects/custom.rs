@@ -9,6 +9,7 @@ use upkeep::{
     backup::{Backup, restorable},
     client::{Decoded, pages},
     error::{describe, is_transient},
+    ui::command_on,
 };
 
 use super::{AT_ONCE, Done, Removal, api::has_changed};
@@ -38,9 +39,9 @@ impl Removal<'_> {
         match tokio::time::timeout(LIMIT, self.gone(object, &path)).await {
             Ok(done) => done,
             Err(_) => Err(format!(
-                "it still exists {} seconds after its deletion; 'kubectl finalize crd {}' finds the reason",
+                "it still exists {} seconds after its deletion; '{}' finds the reason",
                 LIMIT.as_secs(),
-                object.reference.name
+                command_on("kubectl finalize", "crd", &object.reference.name, None, &[])
             )),
         }
     }

@@ -8,7 +8,12 @@ use std::cell::Cell;
 
 use futures::{StreamExt as _, stream};
 use serde_json::Value;
-use upkeep::{Exit, backup::Backup, client::Connection, ui::Ui};
+use upkeep::{
+    Exit,
+    backup::Backup,
+    client::Connection,
+    ui::{Ui, command_on},
+};
 
 use self::api::{Api, Original};
 use super::interrupted;
@@ -60,8 +65,8 @@ pub async fn remove(
     left.extend(all(objects.nodes.iter().map(|node| removal.node(node))).await);
     for namespace in namespaces(&objects.objects) {
         ui.note(&format!(
-            "namespace/{namespace} stays, because it can contain other objects; 'kubectl delete namespace {namespace}' \
-             deletes it"
+            "namespace/{namespace} stays, because it can contain other objects; '{}' deletes it",
+            command_on("kubectl delete", "namespace", namespace, None, &[])
         ));
     }
     left

@@ -2,8 +2,11 @@
 
 use std::{collections::BTreeMap, net::IpAddr};
 
+use upkeep::ui::command;
+
 use super::{
     super::finding::{Finding, Level},
+    commands,
     context::{Context, Problem, report},
 };
 use crate::{
@@ -118,15 +121,16 @@ fn choose(context: &Context<'_>, title: &str) -> String {
             "add --iface=LINK to the arguments of DaemonSet {}/{}",
             agent.namespace, agent.name
         ),
-        Some(agent) if agent.owner.as_ref().is_some_and(|owner| owner.tool == "Tigera operator") => {
-            "kubectl patch installation default --type=merge -p \
-             '{\"spec\":{\"calicoNetwork\":{\"nodeAddressAutodetectionV4\":{\"firstFound\":null,\"kubernetes\":\"NodeInternalIP\"}}}}'"
-                .to_owned()
+        Some(agent)
+            if agent
+                .owner
+                .as_ref()
+                .is_some_and(|owner| owner.tool == "Tigera operator") =>
+        {
+            let patch = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"kubernetes":"NodeInternalIP"}}}}"#;
+            command("kubectl patch installation default --type=merge -p", [patch])
         }
-        Some(agent) => format!(
-            "kubectl set env -n {} daemonset/{} IP_AUTODETECTION_METHOD=kubernetes-internal-ip",
-            agent.namespace, agent.name
-        ),
+        Some(agent) => commands::set_env(agent, "IP_AUTODETECTION_METHOD=kubernetes-internal-ip"),
         None => String::new(),
     }
 }

@@ -4,6 +4,7 @@ use std::{borrow::Cow, collections::BTreeSet};
 
 use super::{
     super::finding::{Finding, Level},
+    commands,
     context::{Context, Problem},
 };
 use crate::{
@@ -59,7 +60,10 @@ pub fn mixed(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 fn in_both(title: &str) -> Problem {
     let text = format!("rules of {title} are in iptables-legacy and in iptables-nft, and some of them are old");
-    let hint = "empty the node with 'kubectl evacuate NODE', then restart it: only the current rules come back";
+    let hint = format!(
+        "empty the node with '{}', then restart it: only the current rules come back",
+        commands::evacuate()
+    );
     Problem::new(Level::Warn, text, hint)
 }
 
@@ -78,13 +82,8 @@ fn different(context: &Context<'_>, entry: &Entry, own: Backend, other: Backend)
     let fixed = agents.find(|agent| agent.env.contains_key("FELIX_IPTABLESBACKEND"));
     let hint = match fixed {
         // The environment takes precedence over the FelixConfiguration.
-        Some(agent) => format!(
-            "kubectl set env -n {} daemonset/{} FELIX_IPTABLESBACKEND={value}",
-            agent.namespace, agent.name
-        ),
-        None if entry.name == "calico" => format!(
-            "kubectl patch felixconfiguration default --type=merge -p '{{\"spec\":{{\"iptablesBackend\":\"{value}\"}}}}'"
-        ),
+        Some(agent) => commands::set_env(agent, &format!("FELIX_IPTABLESBACKEND={value}")),
+        None if entry.name == "calico" => commands::patch_felix("iptablesBackend", value),
         None => format!("configure both for {}, then restart the node", name(other)),
     };
     Problem::new(Level::Warn, text, hint)
@@ -104,8 +103,7 @@ pub fn nftables(context: &Context<'_>, findings: &mut Vec<Finding>) {
             && !context.is_removed(node, calico);
         is_mixed.then(|| {
             let text = "kube-proxy uses nftables, but Calico uses iptables";
-            let hint =
-                "kubectl patch felixconfiguration default --type=merge -p '{\"spec\":{\"nftablesMode\":\"Enabled\"}}'";
+            let hint = commands::patch_felix("nftablesMode", "Enabled");
             Problem::new(Level::Warn, text, hint)
         })
     });

@@ -8,6 +8,7 @@ use upkeep::ui::command;
 
 use super::{
     super::finding::{Finding, Level},
+    commands,
     configs::current,
     context::{Context, Problem},
 };
@@ -38,7 +39,8 @@ pub fn old_address(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let mut ports = node.local.links.iter();
             let hint = match ports.any(|port| port.master.as_deref() == Some(bridge)) {
                 true => format!(
-                    "empty the node with 'kubectl evacuate NODE', then delete the bridge there, as root: '{delete}'"
+                    "empty the node with '{}', then delete the bridge there, as root: '{delete}'",
+                    commands::evacuate()
                 ),
                 false => format!("on node NODE, as root: '{delete}'; the next pod creates it again"),
             };

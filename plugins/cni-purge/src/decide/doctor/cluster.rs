@@ -1,7 +1,10 @@
 //! C10 and C28: conditions, taints and API versions that a removed CNI has left behind.
 
+use upkeep::ui::{command, command_on};
+
 use super::{
     super::finding::{Finding, Level},
+    commands,
     context::{Context, Problem, report},
 };
 use crate::catalogue::Entry;
@@ -42,9 +45,13 @@ fn condition(context: &Context<'_>, entry: Option<&Entry>, reason: &str) -> Prob
         Some(entry) => Problem::new(
             Level::Crit,
             format!("{start}, because {} does not run", entry.title),
-            "find its pod: 'kubectl get pods -A -o wide --field-selector spec.nodeName=NODE'",
+            format!("find its pod: '{}'", commands::pods_on_node()),
         ),
-        None => Problem::new(Level::Warn, format!("{start} ({reason})"), "kubectl describe node NODE"),
+        None => Problem::new(
+            Level::Warn,
+            format!("{start} ({reason})"),
+            command("kubectl describe node NODE", []),
+        ),
     }
 }
 
@@ -60,11 +67,11 @@ pub fn apis(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let (text, hint) = match context.is_installed(entry) {
             Some(false) => (
                 format!("{title} was removed, but its API {name} is left, so namespaces cannot be deleted"),
-                format!("kubectl delete apiservice {name}"),
+                command_on("kubectl delete", "apiservice", name, None, &[]),
             ),
             _ => (
                 format!("the API {name} of {title} does not answer, so namespaces cannot be deleted: {reason}"),
-                format!("kubectl describe apiservice {name}"),
+                command_on("kubectl describe", "apiservice", name, None, &[]),
             ),
         };
         findings.push(Finding::new("C28", Level::Warn, text).hint(hint));
@@ -132,7 +139,7 @@ mod tests {
         assert_eq!(found.len(), 1);
         assert_eq!(
             found[0].hint.as_deref(),
-            Some("kubectl delete apiservice v3.projectcalico.org")
+            Some("kubectl delete apiservice/v3.projectcalico.org")
         );
         case.cluster.agents = vec![agent("calico-node")];
         assert!(case.found("C28")[0].evidence.contains("does not answer"));

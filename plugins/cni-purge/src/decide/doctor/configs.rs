@@ -4,6 +4,7 @@ use upkeep::ui::{command, list};
 
 use super::{
     super::finding::{Finding, Level},
+    commands,
     context::{Context, Node, Problem, version},
 };
 use crate::{
@@ -188,8 +189,10 @@ fn missing(local: &Local) -> Option<Problem> {
     let is_missing = local.configs.is_empty() && runtime.not_ready.is_some() && !runtime.config_folder.is_empty();
     is_missing.then(|| {
         let text = format!("there is no CNI configuration in {}", runtime.config_folder);
-        let hint = "install a CNI; if there is one, its pod shows the reason: \
-                    'kubectl get pods -A -o wide --field-selector spec.nodeName=NODE'";
+        let hint = format!(
+            "install a CNI; if there is one, its pod shows the reason: '{}'",
+            commands::pods_on_node()
+        );
         Problem::new(Level::Crit, text, hint)
     })
 }

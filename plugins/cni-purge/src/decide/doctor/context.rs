@@ -4,8 +4,9 @@ mod remedy;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::ui::{list, quoted};
+use upkeep::ui::list;
 
+use super::commands;
 use crate::{
     catalogue::{Catalogue, Entry},
     decide::{
@@ -204,7 +205,7 @@ pub fn report<'n>(
     findings.extend(shared.into_iter().map(|(problem, nodes)| {
         let Problem { level, text, hint } = problem;
         let (word, hint) = match nodes.as_slice() {
-            [node] => ("node", hint.replace("NODE", &quoted(node))),
+            [node] => ("node", commands::for_node(&hint, node)),
             _ => ("nodes", hint),
         };
         Finding {

@@ -8,7 +8,7 @@ use super::{
     super::finding::{Finding, Level},
     configs::used,
     context::{Context, Node, Problem},
-    services::CHECK_PROXY,
+    services::check_proxy,
     token::restart,
 };
 use crate::{
@@ -117,7 +117,7 @@ pub fn unreachable(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 "the {} plugin cannot connect to the Service kubernetes at {}: {why}",
                 entry.title, identity.server
             );
-            Problem::new(Level::Crit, text, CHECK_PROXY)
+            Problem::new(Level::Crit, text, check_proxy())
         })
     });
 }

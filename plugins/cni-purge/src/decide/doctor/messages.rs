@@ -4,6 +4,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 
 use super::{
     super::finding::{Finding, Level},
+    commands,
     context::{Context, Problem, report},
 };
 use crate::facts::{Identity, Login, PodError};
@@ -15,7 +16,7 @@ struct Known {
     /// All of them are in the message.
     parts: &'static [&'static str],
     meaning: &'static str,
-    hint: &'static str,
+    hint: fn() -> String,
 }
 
 const INSTALL_CALICO: &str = "apply the manifest of the installed Calico version again: it creates what is missing";
@@ -26,19 +27,19 @@ static KNOWN: [Known; 19] = [
         id: "C27",
         parts: &["cached result", "unexpected end of JSON input"],
         meaning: "the saved result of a CNI call is empty",
-        hint: "on node NODE, as root: 'find /var/lib/cni/results -empty -type f -delete'",
+        hint: || "on node NODE, as root: 'find /var/lib/cni/results -empty -type f -delete'".into(),
     },
     Known {
         id: "C05",
         parts: &["connection is unauthorized: Unauthorized"],
         meaning: "the token of the Calico plugin is invalid: it has expired, or its ServiceAccount was deleted",
-        hint: "kubectl rollout restart -n kube-system daemonset/calico-node",
+        hint: || commands::restart("kube-system", "calico-node"),
     },
     Known {
         id: "C05",
         parts: &["connection is unauthorized", "is forbidden"],
         meaning: "the ServiceAccount of the Calico plugin lacks its ClusterRole",
-        hint: INSTALL_CALICO,
+        hint: || INSTALL_CALICO.into(),
     },
     Known {
         id: "C05",
@@ -47,99 +48,112 @@ static KNOWN: [Known; 19] = [
             "could not find the requested resource",
         ],
         meaning: "the custom resources of Calico were deleted",
-        hint: INSTALL_CALICO,
+        hint: || INSTALL_CALICO.into(),
     },
     Known {
         id: "C05",
         parts: &["error waiting for pod: Unauthorized"],
         meaning: "the token of the Multus plugin is invalid: it has expired, or its ServiceAccount was deleted",
-        hint: "kubectl rollout restart -n kube-system daemonset/kube-multus-ds",
+        hint: || commands::restart("kube-system", "kube-multus-ds"),
     },
     Known {
         id: "C05",
         parts: &["failed to get context for the kubeconfig", "multus"],
         meaning: "the kubeconfig of the Multus plugin is missing",
-        hint: "install Multus again; only if you have removed it, delete 00-multus.conf on node NODE",
+        hint: || "install Multus again; only if you have removed it, delete 00-multus.conf on node NODE".into(),
     },
     Known {
         id: "C08",
         parts: &["multus.sock"],
         meaning: "Multus does not run on the node, but its CNI configuration is there",
-        hint: "start its DaemonSet; only if you have removed it, delete 00-multus.conf on node NODE",
+        hint: || "start its DaemonSet; only if you have removed it, delete 00-multus.conf on node NODE".into(),
     },
     Known {
         id: "C08",
         parts: &["cilium.sock"],
         meaning: "Cilium does not run on the node, but its CNI configuration is there",
-        hint: "start its DaemonSet; only if you have removed it, delete 05-cilium.conflist on node NODE",
+        hint: || "start its DaemonSet; only if you have removed it, delete 05-cilium.conflist on node NODE".into(),
     },
     Known {
         id: "C08",
         parts: &["antrea/cni.sock"],
         meaning: "Antrea does not run on the node, but its CNI configuration is there",
-        hint: "start its DaemonSet; only if you have removed it, delete 10-antrea.conflist on node NODE",
+        hint: || "start its DaemonSet; only if you have removed it, delete 10-antrea.conflist on node NODE".into(),
     },
     Known {
         id: "C08",
         parts: &["/var/lib/calico/nodename: no such file"],
         meaning: "Calico has not started on the node since its files were removed",
-        hint: "start its DaemonSet there: it creates the file /var/lib/calico/nodename",
+        hint: || "start its DaemonSet there: it creates the file /var/lib/calico/nodename".into(),
     },
     Known {
         id: "C08",
         parts: &["/run/flannel/subnet.env: no such file"],
         meaning: "Flannel has not started on the node since the last boot",
-        hint: "start its DaemonSet there: it creates the file /run/flannel/subnet.env",
+        hint: || "start its DaemonSet there: it creates the file /run/flannel/subnet.env".into(),
     },
     Known {
         id: "C07",
         parts: &["cni0", "already has an IP address different from"],
         meaning: "cni0 has an address of another range",
-        hint: "if cni0 still has that address: empty the node with 'kubectl evacuate NODE', then delete the bridge there, \
+        hint: || {
+            format!(
+                "if cni0 still has that address: empty the node with '{}', then delete the bridge there, \
                as root: 'ip link del cni0'",
+                commands::evacuate()
+            )
+        },
     },
     Known {
         id: "C24",
         parts: &["already has an IP address different from"],
         meaning: "the bridge of the pods has an address of another range",
-        hint: "if the bridge still has that address: empty the node with 'kubectl evacuate NODE', then delete the bridge \
+        hint: || {
+            format!(
+                "if the bridge still has that address: empty the node with '{}', then delete the bridge \
                there: the next pod creates it again",
+                commands::evacuate()
+            )
+        },
     },
     Known {
         id: "C09",
         parts: &["no IP addresses available in range"],
         meaning: "all addresses of the node are reserved, some of them for pods that no longer exist",
-        hint: "compare the files in /var/lib/cni/networks on node NODE with 'crictl pods'",
+        hint: || "compare the files in /var/lib/cni/networks on node NODE with 'crictl pods'".into(),
     },
     Known {
         id: "C02",
         parts: &["failed to find plugin"],
         meaning: "the runtime does not find a CNI plugin",
-        hint: "restart the pod of the CNI on the node: it installs its plugin",
+        hint: || "restart the pod of the CNI on the node: it installs its plugin".into(),
     },
     Known {
         id: "C13",
         parts: &["cni plugin not initialized"],
         meaning: "the runtime has no valid CNI configuration",
-        hint: "restart the pod of the CNI on the node: it writes its configuration",
+        hint: || "restart the pod of the CNI on the node: it writes its configuration".into(),
     },
     Known {
         id: "C26",
         parts: &["/cni/bin/", "permission denied"],
         meaning: "the runtime may not run a CNI plugin",
-        hint: "check the mount options and the SELinux label of /opt/cni/bin on node NODE: 'restorecon -R /opt/cni/bin'",
+        hint: || {
+            "check the mount options and the SELinux label of /opt/cni/bin on node NODE: 'restorecon -R /opt/cni/bin'"
+                .into()
+        },
     },
     Known {
         id: "C15",
         parts: &["error getting ClusterInformation", "dial tcp"],
         meaning: "the Calico plugin cannot connect to the API server",
-        hint: "check kube-proxy on the node: the plugin uses the Service kubernetes",
+        hint: || "check kube-proxy on the node: the plugin uses the Service kubernetes".into(),
     },
     Known {
         id: "C13",
         parts: &["unsupported CNI result version"],
         meaning: "a CNI plugin is newer than the runtime",
-        hint: "set cniVersion to 1.0.0 in its configuration, or update the runtime",
+        hint: || "set cniVersion to 1.0.0 in its configuration, or update the runtime".into(),
     },
 ];
 
@@ -189,7 +203,7 @@ fn hint(context: &Context<'_>, error: &PodError, known: &Known) -> String {
         }) if known.id == "C15" && *uses_service == Some(false) => {
             format!("the plugin connects to {server}, not to the Service kubernetes: check this address")
         }
-        _ => known.hint.to_owned(),
+        _ => (known.hint)(),
     }
 }
 

@@ -5,6 +5,7 @@ mod addresses;
 mod backends;
 mod bridges;
 mod cluster;
+mod commands;
 mod configs;
 mod context;
 mod folders;

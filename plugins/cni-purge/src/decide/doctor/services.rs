@@ -1,10 +1,13 @@
 //! C15: no program implements Services. Then nothing reaches the API server at its Service address either.
 
+use upkeep::ui::command_on;
+
 use super::{
     super::{
         Item,
         finding::{Finding, Level},
     },
+    commands,
     configs::current,
     context::{Context, Problem},
 };
@@ -19,8 +22,9 @@ const CHAINS: [&str; 2] = ["KUBE-SERVICES", "KUBE-ROUTER-SERVICES"];
 const INSTALL_PROXY: &str =
     "install kube-proxy, for example with 'kubeadm init phase addon kube-proxy', or a CNI that replaces it";
 /// How to find out why kube-proxy does not work on a node.
-pub const CHECK_PROXY: &str =
-    "check the pod of kube-proxy: 'kubectl get pods -A -o wide --field-selector spec.nodeName=NODE'";
+pub fn check_proxy() -> String {
+    format!("check the pod of kube-proxy: '{}'", commands::pods_on_node())
+}
 
 /// C15: kube-proxy is still disabled, although Calico was removed.
 pub fn selector(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -38,11 +42,14 @@ pub fn selector(context: &Context<'_>, findings: &mut Vec<Finding>) {
         };
         let text = format!("kube-proxy runs on no node: Calico was removed, but has left the nodeSelector {label}");
         // A JSON pointer escapes the slash.
-        let hint = format!(
-            "kubectl patch daemonset {} -n {} --type=json -p '[{{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector/{}\"}}]'",
-            agent.name,
-            agent.namespace,
-            label.replace('/', "~1")
+        let label = label.replace('/', "~1");
+        let patch = format!(r#"[{{"op":"remove","path":"/spec/template/spec/nodeSelector/{label}"}}]"#);
+        let hint = command_on(
+            "kubectl patch",
+            "daemonset",
+            &agent.name,
+            Some(&agent.namespace),
+            &["--type=json", "-p", &patch],
         );
         findings.push(Finding::new("C15", Level::Crit, text).hint(hint));
     }
@@ -64,7 +71,7 @@ pub fn rules(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let proxy = context.catalogue.entry("kube-proxy");
             let hint = match proxy.is_some_and(|entry| context.is_removed(node, entry)) {
                 true => INSTALL_PROXY,
-                false => CHECK_PROXY,
+                false => &check_proxy(),
             };
             Problem::new(Level::Crit, text, hint)
         })
@@ -104,7 +111,7 @@ mod tests {
         assert_eq!(
             case.found("C15")[0].hint.as_deref(),
             Some(
-                "kubectl patch daemonset kube-proxy -n kube-system --type=json -p \
+                "kubectl patch daemonset/kube-proxy -n kube-system --type=json -p \
                  '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector/operator.tigera.io~1disable-kube-proxy\"}]'"
             )
         );

@@ -6,6 +6,7 @@ use upkeep::ui::human_duration;
 
 use super::{
     super::finding::{Finding, Level},
+    commands,
     configs::current,
     context::{Context, Problem, version},
 };
@@ -40,10 +41,7 @@ fn is_renewed(release: [u64; 3]) -> bool {
 
 /// The command that restarts an agent. It then creates its files and tokens again.
 pub fn restart(agent: &Agent) -> String {
-    format!(
-        "kubectl rollout restart -n {} daemonset/{}",
-        agent.namespace, agent.name
-    )
+    commands::restart(&agent.namespace, &agent.name)
 }
 
 /// C05: the token has expired, or its file is older than the token can be. [`super::login`] has better proof.
@@ -82,10 +80,7 @@ pub fn not_renewed(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let name = format!("DaemonSet {}/{}", agent.namespace, agent.name);
     if agent.env.get("CALICO_MANAGE_CNI").is_some_and(|value| value == "false") {
         let text = format!("{name} does not renew the token of its plugin, which is valid for 24 hours");
-        let hint = format!(
-            "kubectl set env -n {} daemonset/{} CALICO_MANAGE_CNI=true",
-            agent.namespace, agent.name
-        );
+        let hint = commands::set_env(agent, "CALICO_MANAGE_CNI=true");
         findings.push(Finding::new("C05", Level::Warn, text).hint(hint));
     } else if let Some(release) = release(agent).filter(|release| !is_renewed(*release)) {
         let [major, minor, patch] = release;

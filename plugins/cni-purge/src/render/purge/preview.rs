@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{
-    output::{Format, table},
+    output::Format,
     ui::{Ui, command, escape, list, plural},
 };
 
@@ -23,7 +23,7 @@ use crate::{
 pub fn show(ui: &Ui, format: Format, preview: &Preview) {
     let title = escape(&preview.title);
     if !preview.nodes.is_empty() {
-        ui.status(&cells(format, preview));
+        ui.status(&cells(ui, format, preview));
     }
     let pods: BTreeSet<&String> = preview.nodes.iter().flat_map(|plan| plan.pods.values()).collect();
     if !pods.is_empty() {
@@ -102,7 +102,7 @@ fn objects(ui: &Ui, preview: &Preview) {
     }
 }
 
-fn cells(format: Format, preview: &Preview) -> String {
+fn cells(ui: &Ui, format: Format, preview: &Preview) -> String {
     const PODS: Column = ("PODS", &[SANDBOXES]);
     // Otherwise, a node with such pods is refused.
     let pods = (preview.mode == Mode::Rescue).then_some(&PODS);
@@ -113,7 +113,7 @@ fn cells(format: Format, preview: &Preview) -> String {
         let counts = columns.iter().map(|column| count(column, &plan.counts));
         std::iter::once(escape(&plan.node)).chain(counts).collect()
     };
-    table(&headers, preview.nodes.iter().map(row).collect())
+    ui.status_table(&headers, preview.nodes.iter().map(row).collect())
 }
 
 /// Prints what only looks like a part of the CNI. Nodes with the same text share a line.

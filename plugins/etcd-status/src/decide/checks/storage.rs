@@ -1,6 +1,6 @@
 //! A and D: the size of the database, compaction, and alarms.
 
-use upkeep::ui::human_bytes as bytes;
+use upkeep::ui::{command, human_bytes as bytes};
 use upkeep_etcd::metrics::Alarm;
 
 use super::{
@@ -145,7 +145,8 @@ pub fn compaction(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "{} keeps {kept} old revisions: the last compaction was at revision {compacted}",
             row.member.title()
         );
-        let hint = "look for compaction errors: 'kubectl logs -n kube-system -l component=kube-apiserver --tail=-1 | grep compact'";
+        let logs = command("kubectl logs -n kube-system -l component=kube-apiserver --tail=-1", []);
+        let hint = format!("look for compaction errors: '{logs} | grep compact'");
         findings.push(Finding::new("D5", level, evidence).hint(hint));
     }
     let denied = context
