@@ -32,6 +32,8 @@ mod findings;
 mod from_outside;
 #[path = "evacuate/help.rs"]
 mod help;
+#[path = "evacuate/kubeconfigs.rs"]
+mod kubeconfigs;
 #[path = "evacuate/library.rs"]
 mod library;
 #[path = "evacuate/peers.rs"]
@@ -48,6 +50,8 @@ mod rights;
 mod saved;
 #[path = "evacuate/surge.rs"]
 mod surge;
+#[path = "evacuate/surprises.rs"]
+mod surprises;
 #[path = "evacuate/volumes.rs"]
 mod volumes;
 #[path = "evacuate/witness.rs"]

@@ -44,3 +44,7 @@ rules:
   - apiGroups: [nodemaintenance.medik8s.io]
     resources: [nodemaintenances]
     verbs: [list]
+  # To show why a kubelet cannot stop a pod.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [list]

@@ -382,10 +382,10 @@ fn bad_kubeconfigs() {
     error: error loading config file "DIR": is a directory
     --- exit Some(1)
     --- stderr
-    error: error loading config file "DIR/broken": unclosed bracket '[' at line 1, column 11
+    error: error loading config file "DIR/broken": line 1, column 11: unclosed bracket '['
     --- exit Some(1)
     --- stderr
-    error: error loading config file "DIR/html": expected mapping start at line 1, column 1
+    error: error loading config file "DIR/html": expected keys with values
     --- exit Some(1)
     --- stderr
     error: context "nowhere" does not exist

@@ -161,3 +161,29 @@ fn a_filter_of_the_caller() {
     let after = place.ns.pods_on(&place.node);
     assert!(after.contains(agent) && !after.contains(logs), "{before:?} {after:?}");
 }
+
+#[test]
+fn run_enforces_the_dry_run_and_the_refusals() {
+    let place = Place::new("outside-safe");
+    place.ns.pod("bare", &Shape::new().on(&place.node));
+    place.ns.wait_pods_ready(1);
+    let exit = |dry_run: evacuate::DryRun, force: bool| {
+        connected(&place, async |connection, ui| {
+            let options = Options {
+                names: vec![place.node.clone()],
+                dry_run,
+                allowed: Allowed {
+                    force,
+                    ..Allowed::default()
+                },
+                ..Options::default()
+            };
+            let ran = evacuate::plan(connection, options, ui).await?.run(ui, None).await;
+            Ok(ran.map_or_else(|error| error.exit(), |run| run.exit))
+        })
+    };
+    assert_eq!(exit(evacuate::DryRun::Client, true), Exit::Done);
+    assert_eq!(exit(evacuate::DryRun::None, false), Exit::Refused);
+    assert!(!place.is_cordoned());
+    assert_eq!(place.ns.pods_on(&place.node), ["bare"]);
+}

@@ -66,6 +66,9 @@ fn help_of_all_flags() {
           --uncordon[=<BOOL>]
               Restore nodes instead: undo everything that an evacuation did to them
 
+          --all[=<BOOL>]
+              With --uncordon: restore every node that an evacuation has changed
+
       -y, --yes[=<BOOL>]
               Answer yes to every question, except whether a machine is powered off
 
@@ -145,6 +148,14 @@ fn help_of_all_flags() {
 
               Without this flag, evacuate asks on a terminal, and refuses elsewhere. "false" continues
               without forcing anything
+
+          --confirm-off <NODE>
+              With --powered-off in a small cluster: name every unreachable node, after you have checked
+              its machine
+
+              If more than a third of the nodes is unreachable, the control plane may be cut off, and
+              evacuate refuses. This flag confirms that their machines are off. It works for up to three
+              unreachable nodes
 
           --take-over <RUN>
               Take nodes over from another run although its lock is fresh; RUN is the ID that the

@@ -110,6 +110,7 @@ fn questions_about_the_cordons_of_others() {
       cause: node/askback-b: annotations say that an evacuation has set its cordon (of run RUN) and its label
       exclude-from-external-load-balancers, but this machine has no record that you did this; reason: "disk swap"
       hint: re-run with --yes to restore them anyway, or name only one node in each command
+      hint: kubectl evacuate askback-a askback-b --uncordon --yes
     --- exit Some(3)
     "#);
     assert!(place.is_cordoned());

@@ -9,7 +9,7 @@ use crate::{
     drive::{Ended, saving::RunBackup},
     engine::{State, event::Outcome, states::NodeState},
     facts::Uid,
-    gather::Lists,
+    gather::{Lists, sandboxes},
     leftovers::leftovers,
     preflight::preview::Preview,
     render::{self, document, moves::Candidate},
@@ -47,12 +47,14 @@ impl After<'_> {
         let rows = state.node_rows();
         let removed = rows.iter().filter(|n| n.state == NodeState::Deleted);
         let removed: Vec<String> = removed.map(|n| n.name.clone()).collect();
-        let (after, left) = futures::join!(
+        let (after, left, failing) = futures::join!(
             successors(&self.lists, state, patience),
             // A server that does not respond must not delay the end.
             tokio::time::timeout(patience, leftovers(&self.lists, &removed, patience / 2)),
+            tokio::time::timeout(patience, sandboxes::failing(&self.lists, state.stopping(false))),
         );
         let mut left = left.unwrap_or_default();
+        left.extend(failing.unwrap_or_default().into_values());
         left.extend(self.saving.findings(|object| state.fate(object)));
         let complete = after.is_some();
         let moves = render::moves::moves(state.departed(), &self.before, after.unwrap_or_default());
@@ -64,7 +66,8 @@ impl After<'_> {
                 shown.with_findings(&left).print(ui, options.format)?;
             }
             Format::Name => {
-                let is_done = |state| matches!(state, NodeState::Drained | NodeState::Deleted);
+                let is_done =
+                    |state: NodeState| state.is_drained() && (state != NodeState::PartlyDrained || ui.is_version_1());
                 for node in rows.iter().filter(|node| is_done(node.state)) {
                     ui.data(&format!("node/{}", node.name));
                 }

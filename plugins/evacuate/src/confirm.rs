@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use upkeep::{
     Error, Result,
     report::Finding,
-    ui::{Ui, human_duration, plural},
+    ui::{Ui, human_duration, plural, rerun},
 };
 
 use crate::{
@@ -17,7 +17,10 @@ use crate::{
         preview::Preview,
     },
     render,
-    rules::options::{OnBlocked, Options, PoweredOff},
+    rules::{
+        commands,
+        options::{OnBlocked, Options, PoweredOff},
+    },
 };
 
 /// Fails if preflight refuses the run.
@@ -31,13 +34,17 @@ pub fn check_refusals(ui: &Ui, options: &Options, preview: &Preview) -> Result<(
     }
     let causes = refusals.iter().map(|finding| render::sentence(finding));
     let mut error = causes.fold(Error::refused(refused_sentence(preview)), Error::caused_by);
-    // If the control plane may be cut off, no confirmation is accepted, so none is suggested.
+    // If the control plane may be cut off, --powered-off is not enough, so it is not suggested.
     let believed = !refusals.iter().any(|f| f.id == CUT_OFF);
     if options.powered_off == PoweredOff::Ask && believed && !ui.is_stdin_tty() {
         error = preview.fences.iter().fold(error, unconfirmed);
     }
     let hints = refusals.iter().filter_map(|f| f.hint.as_deref());
-    Err(hints.fold(error, Error::hint))
+    let error = hints.fold(error, Error::hint);
+    match refusals.iter().all(|finding| finding.id == "job-fails") {
+        true => Err(error.hint(format!("to evict these pods anyway, run '{}'", rerun(["--force"])))),
+        false => Err(error),
+    }
 }
 
 pub fn refused_sentence(preview: &Preview) -> String {
@@ -152,8 +159,8 @@ fn unconfirmed(error: Error, fence: &Fence) -> Error {
         .hint("if its machine is definitely powered off, re-run with --powered-off");
     if fence.planned.left_over {
         return error.hint(format!(
-            "'kubectl evacuate {} --uncordon' undoes what the other run has left",
-            fence.node
+            "'{}' undoes what the other run has left",
+            commands::restore(&fence.node)
         ));
     }
     if fence.delete { error } else { error.hint(MAY_RUN) }

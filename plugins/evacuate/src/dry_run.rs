@@ -75,7 +75,12 @@ pub async fn show(ui: &Ui, settings: &Settings, facts: &Facts, preview: &Preview
 /// Whether the real run would wait until `--timeout` for a budget that only the user can change.
 fn ends_by_deadline(options: &Options, preview: &Preview) -> bool {
     let hopeless = |f: &Finding| matches!(f.id, "budget-never" | "budget-overlap");
-    options.on_blocked == OnBlocked::Wait && options.timeout.is_some() && preview.findings.iter().any(hopeless)
+    let waits = |finding: &Finding| match options.on_blocked {
+        OnBlocked::Wait => hopeless(finding) || finding.id == "budget-no-room",
+        OnBlocked::Patient => finding.id == "budget-no-room",
+        OnBlocked::Fail | OnBlocked::DeleteAfter(_) => false,
+    };
+    options.timeout.is_some() && preview.findings.iter().any(waits)
 }
 
 /// Shows what other users and controllers would see on the nodes.
@@ -114,7 +119,10 @@ fn lines(ui: &Ui, options: &Options, facts: &Facts, preview: &Preview) {
                 (When::AfterJob, _) => jobs += 1,
                 (_, Verb::Evict) => ui.data(&format!("evicting pod {}{suffix}", escape(&render::short(&pod.pod)))),
                 (_, Verb::Delete) => ui.data(&format!("pod/{} deleted{suffix}", escape(&pod.pod.name))),
-                (_, Verb::Surge) => ui.data(&format!("pod/{} replaced{suffix}", escape(&pod.pod.name))),
+                (_, Verb::Surge) => {
+                    let how = ui.versioned("replaced", "surged");
+                    ui.data(&format!("pod/{} {how}{suffix}", escape(&pod.pod.name)));
+                }
             }
         }
         if held > 0 {

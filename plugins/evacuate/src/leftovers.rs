@@ -15,7 +15,7 @@ use kube::{
 use upkeep::{
     node::LEASE_NAMESPACE,
     report::{Finding, ObjRef},
-    ui::plural,
+    ui::{command, plural},
 };
 
 use crate::{
@@ -132,8 +132,9 @@ fn findings(node: &str, left: &Left) -> Vec<Finding> {
                  (lease kube-node-lease/{node})"
             );
             let hint = format!(
-                "stop the kubelet on the machine, then run 'kubectl delete lease -n kube-node-lease {node}'; if the \
-                 kubelet starts again, the node is back"
+                "stop the kubelet on the machine, then run '{}'; if the \
+                 kubelet starts again, the node is back",
+                command("kubectl delete lease -n kube-node-lease", [node])
             );
             found.push(Finding::warning("lease-left", evidence).hint(hint));
         }

@@ -60,6 +60,9 @@ pub fn main() -> ExitCode {
 /// # Errors
 /// Some nodes cannot be restored; the causes say why.
 pub async fn restore(connection: &Connection, options: &Options, ui: &Ui) -> Result<Exit> {
+    options.check_nodes()?;
+    // They show who has cordoned a node.
+    let connection = &connection.with_managed_fields();
     drive::patch::act_as(connection.agent.name);
     let locks = gather::locks::Locks::new(&connection.client, &Identity::current(), &options.take_over);
     uncordon::run(options, ui, connection, &locks).await

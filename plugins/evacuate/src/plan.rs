@@ -1,10 +1,15 @@
 //! The plan of an evacuation, made before the first change, and its run.
 
-use std::{cell::RefCell, collections::BTreeSet, rc::Rc, time::Duration};
+use std::{
+    cell::{Cell, RefCell},
+    collections::BTreeSet,
+    rc::Rc,
+    time::Duration,
+};
 
 use futures::future::{OptionFuture, join, try_join};
 use upkeep::{
-    Exit, Result,
+    Error, Exit, Result,
     access::Right,
     args::DryRun,
     client::{Connection, Server},
@@ -39,6 +44,7 @@ pub struct Plan {
     facts: Facts,
     preview: Preview,
     time: Time,
+    is_confirmed: Cell<bool>,
 }
 
 /// The result of a run.
@@ -46,7 +52,7 @@ pub struct Plan {
 pub struct Run {
     /// The exit code of the program.
     pub exit: Exit,
-    /// The nodes, in the order of the plan.
+    /// The nodes, in the order of the plan. Empty after a dry run.
     pub nodes: Vec<NodeResult>,
 }
 
@@ -72,9 +78,14 @@ pub async fn plan(connection: &Connection, options: Options, ui: &Ui) -> Result<
 
 impl Plan {
     pub(crate) async fn make(connection: &Connection, options: Options, time: Time, ui: &Ui) -> Result<Self> {
+        options.check_nodes()?;
+        if options.uncordon || options.all {
+            return Err(Error::usage("these options restore nodes, so there is nothing to plan"));
+        }
         act_as(connection.agent.name);
         let me = Identity::current();
-        let locks = Locks::new(&connection.client, &me, &options.take_over);
+        // managedFields show who has cordoned a node.
+        let locks = Locks::new(&connection.with_managed_fields().client, &me, &options.take_over);
         let read = gathered(ui, connection, &options, &locks);
         let (facts, support) = time.within(READING, read).await?;
         let verb = match support {
@@ -84,6 +95,15 @@ impl Plan {
         let settings = settings(options, &facts, verb, me.run.clone(), time.base);
         let mut preview = preflight::preview::preview(&facts, &settings);
         preview.findings.extend(gather::gaps(&facts));
+        if settings.options.dry_run != DryRun::None {
+            let stopping = facts.on_targets().filter(|pod| pod.deletion.is_some());
+            let stopping = stopping.map(|pod| (pod.reference(), pod.node.clone())).collect();
+            let lists = Lists::new(connection, settings.options.chunk);
+            let failing = async { Ok(gather::sandboxes::failing(&lists, stopping).await) };
+            preview
+                .findings
+                .extend(time.within(READING, failing).await?.into_values());
+        }
         // A lock of another run comes first: it matters more than everything that this run would do.
         preview
             .findings
@@ -100,6 +120,7 @@ impl Plan {
             rules: settings.rules.clone(),
             pod_selector: options.pod_selector.clone(),
             chunk: options.chunk,
+            confirmed_off: options.confirmed_off.clone(),
             locks,
             wish: Announcement {
                 reason: options.reason.clone(),
@@ -115,6 +136,7 @@ impl Plan {
             facts,
             preview,
             time,
+            is_confirmed: Cell::new(false),
         };
         if !plan.is_empty() {
             plan.permitted(ui).await?;
@@ -174,17 +196,19 @@ impl Plan {
         Err(error)
     }
 
-    pub(crate) async fn dry_run(&self, ui: &Ui) -> Result<Exit> {
+    async fn dry_run(&self, ui: &Ui) -> Result<Exit> {
         let shown = dry_run::show(ui, &self.settings, &self.facts, &self.preview, &self.driver);
         self.time.within(DRY_RUN, shown).await
     }
 
-    /// Refuses what is not safe, and asks for confirmation of what goes further than `kubectl drain`.
+    /// Refuses what is not safe, and asks for confirmation of what goes further than `kubectl drain`. A dry run
+    /// asks nothing.
     ///
     /// # Errors
     /// The plan is refused, the answer is no, or there is no terminal.
     pub async fn confirm(&self, ui: &Ui) -> Result<()> {
         let confirmed = self.confirmed(ui).await;
+        self.is_confirmed.set(confirmed.is_ok());
         if confirmed.is_err() {
             let refused = document::of_preview(&self.preview, "none", "refused", Exit::Refused);
             refused.print(ui, self.settings.options.format)?;
@@ -197,6 +221,9 @@ impl Plan {
         let Self { driver, preview, .. } = self;
         let options = &self.settings.options;
         confirm::check_refusals(ui, options, preview)?;
+        if options.dry_run != DryRun::None {
+            return Ok(());
+        }
         let prepared = confirm::place_to_save(options, preview, &driver.saving);
         self.time.within(READING, prepared).await?;
         render::preview::findings(ui, important(preview));
@@ -206,15 +233,29 @@ impl Plan {
 
     /// Empties the nodes. `then` runs for each node when it is empty, before `--delete`.
     ///
+    /// With [`Options::dry_run`] it only shows what would happen. Otherwise it begins with [`Plan::confirm`], unless that
+    /// has succeeded.
+    ///
     /// # Errors
-    /// A document cannot be written. All other failures are reported, and are in the result.
+    /// Those of [`Plan::confirm`], or a document cannot be written. All other failures are reported, and are in the result.
     pub async fn run(self, ui: &Ui, then: Option<Rc<dyn Then>>) -> Result<Run> {
+        if self.settings.options.dry_run != DryRun::None {
+            let exit = self.dry_run(ui).await?;
+            return Ok(Run {
+                exit,
+                nodes: Vec::new(),
+            });
+        }
+        if !self.is_confirmed.get() {
+            self.confirm(ui).await?;
+        }
         let Self {
             mut driver,
             mut settings,
             facts,
             preview,
             time,
+            ..
         } = self;
         settings.has_step = then.is_some();
         driver.then = then;

@@ -35,16 +35,13 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         let back = join(crate::restore(&connection, &options, ui), greet(ui, &connection));
         return time.within(BACK, back.map(|(exit, _)| exit)).await;
     }
-    let (format, dry_run) = (options.format, options.dry_run);
+    let format = options.format;
     let plan = Plan::make(&connection, options, time, ui).await?;
     if plan.is_empty() {
         ui.status("No resources found");
         document::of_preview(&Preview::default(), "none", "done", Exit::Done).print(ui, format)?;
         return Ok(Exit::Done);
     }
-    if dry_run != DryRun::None {
-        return plan.dry_run(ui).await;
-    }
-    plan.confirm(ui).await?;
+
     Ok(plan.run(ui, None).await?.exit)
 }

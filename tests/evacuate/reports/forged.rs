@@ -86,11 +86,16 @@ fn r47_a_forged_cordon_is_not_lifted_with_many_others() {
     place.evacuate(&[]).expect(0);
     kit::evacuate(cluster, &[&place.other]).expect(0);
     let run = place.cordoned_by().unwrap();
-    // The kubelet writes the ID of a run that cordoned other nodes.
+    // The kubelet writes the ID of a run that cordoned other nodes, as the field manager of the cordon.
     scene::cordon(cluster, &quarantined, true);
     let kubelet = cluster.kubelet_kubeconfig(&quarantined);
     let patch = json!({"metadata": {"annotations": {"kubectl-upkeep/cordoned-by": run}}}).to_string();
-    kubectl(cluster, &kubelet, &["patch", "node", &quarantined, "-p", &patch]).expect(0);
+    kubectl(
+        cluster,
+        &kubelet,
+        &["patch", "node", &quarantined, "-p", &patch, "--field-manager=testbed"],
+    )
+    .expect(0);
     let all = |args: &[&str]| {
         let nodes = [place.node.as_str(), &quarantined, &place.other, "--uncordon"];
         kit::evacuate(

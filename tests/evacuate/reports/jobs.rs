@@ -65,6 +65,7 @@ fn r09_a_job_without_a_retry_is_refused_saved_and_comes_back() {
     error: refused to evacuate r09-a; nothing was changed
       cause: cannot delete Pods whose Job fails without them (use --force to override): r09/import (backoffLimit 0, failed 0) (r09/import-HASH)
       hint: re-run with --wait-jobs (without a duration) to let them finish first; --force saves each Job first, so that you can start it again
+      hint: to evict these pods anyway, run 'kubectl evacuate r09-a --force'
     --- exit Some(3)
     ");
     place.assert_untouched();
@@ -129,6 +130,7 @@ fn r09_a_job_that_survives_is_evicted_as_ever() {
     error: refused to evacuate r09s-a; nothing was changed
       cause: cannot delete Pods whose Job fails without them (use --force to override): r09s/tolerant (backoffLimit 0, failed 0) (r09s/tolerant-HASH)
       hint: re-run with --wait-jobs (without a duration) to let them finish first; --force saves each Job first, so that you can start it again
+      hint: to evict these pods anyway, run 'kubectl evacuate r09s-a --disable-eviction --force'
     --- exit Some(3)
     ");
     place.assert_untouched();
@@ -171,6 +173,7 @@ fn r09_every_way_in_which_a_job_fails() {
       cause: cannot delete Pods whose Job fails without them (use --force to override): r09w/policy (podFailurePolicy FailJob) (r09w/policy-HASH)
       cause: cannot delete Pods whose Job index fails without them (use --force to override): r09w/index (index 0: backoffLimitPerIndex 0, failed 0) (r09w/index-0-HASH)
       hint: re-run with --wait-jobs (without a duration) to let them finish first; --force saves each Job first, so that you can start it again
+      hint: to evict these pods anyway, run 'kubectl evacuate r09w-a --output=json --force'
     ");
     place.assert_untouched();
     // The Jobs fail as predicted.
@@ -292,6 +295,7 @@ fn r10_after_the_duration_as_usual() {
     error: refused to evacuate r10d-b; nothing was changed
       cause: cannot delete Pods whose Job fails without them (use --force to override): r10d/once (backoffLimit 0, failed 0) (r10d/once-HASH)
       hint: re-run with --wait-jobs (without a duration) to let them finish first; --force saves each Job first, so that you can start it again
+      hint: to evict these pods anyway, run 'kubectl evacuate r10d-b --wait-jobs=3s --force'
     --- exit Some(3)
     ");
 }

@@ -302,7 +302,7 @@ fn r13_what_was_said_before_the_run_is_not_said_again() {
 fn r13_no_tip_leads_to_another_flag() {
     let lines: [&[&str]; 8] = [
         &["n", "--ignore-errors"],
-        &["n", "--delete-local-data"],
+        &["n", "--delete-some-data"],
         &["n", "--wait"],
         &["n", "--force-all"],
         &["n", "--ignore-pods"],
@@ -320,9 +320,9 @@ fn r13_no_tip_leads_to_another_flag() {
 
     For more information, try '--help'.
     --- exit Some(2)
-    $ kubectl evacuate n --delete-local-data
+    $ kubectl evacuate n --delete-some-data
     --- stderr
-    error: unexpected argument '--delete-local-data' found
+    error: unexpected argument '--delete-some-data' found
 
     Usage: kubectl evacuate NODE... [flags]
            kubectl evacuate -l SELECTOR [flags]

@@ -9,7 +9,7 @@ use clap::Parser;
 use clap_complete::engine::{ArgValueCandidates, ArgValueCompleter};
 use upkeep::{
     Error, Result,
-    args::{DryRun, KubeArgs, parse_bool, parse_duration},
+    args::{DryRun, KubeArgs, NODE, is_kind, node_name, parse_bool, parse_duration},
     complete,
     output::Format,
 };
@@ -198,6 +198,14 @@ pub struct Cli {
     )]
     pub powered_off: Option<bool>,
 
+    /// With --powered-off in a small cluster: name every unreachable node, after you have checked its machine
+    ///
+    /// If more than a third of the nodes is unreachable, the control plane may be cut off, and evacuate refuses. This flag
+    /// confirms that their machines are off. It works for up to three unreachable nodes
+    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = node_name, requires = "powered_off",
+        hide_short_help = true, add = ArgValueCompleter::new(complete::nodes))]
+    pub confirm_off: Vec<String>,
+
     /// Take nodes over from another run although its lock is fresh; RUN is the ID that the refusal shows
     ///
     /// Use this only if that run has definitely ended, or if the lock is forged. Separate several IDs with commas.
@@ -264,6 +272,7 @@ impl Cli {
             on_blocked: self.on_blocked.unwrap_or(OnBlocked::Patient),
             surge: self.surge,
             powered_off: self.powered_off(),
+            confirmed_off: self.confirm_off.clone(),
             by_priority: self.order == Order::Priority,
             parallel: self.parallel.into(),
             concurrency: self.concurrency.into(),
@@ -272,6 +281,7 @@ impl Cli {
             delete: switches.delete,
             uncordon_on_abort: switches.uncordon_on_abort,
             uncordon: switches.uncordon,
+            all: switches.all,
             exclude_lb: switches.exclude_lb,
             reason: self.reason.clone(),
             take_over: self.take_over.clone(),
@@ -301,7 +311,15 @@ impl Cli {
     fn node_names(&self) -> Result<Vec<String>> {
         let hint = "see 'kubectl evacuate --help' for usage";
         let selects = self.selector.as_ref().is_some_and(|s| !s.trim().is_empty());
-        if self.nodes.is_empty() && !selects {
+        if self.switches.all && (!self.switches.uncordon || !self.nodes.is_empty() || selects) {
+            return Err(Error::usage("--all works only with --uncordon, and without names or a selector").hint(hint));
+        }
+        if self.nodes.is_empty() && !selects && !self.switches.all {
+            if self.switches.uncordon {
+                return Err(
+                    Error::usage("name the nodes to restore, or select them with -l SELECTOR or --all").hint(hint),
+                );
+            }
             // An empty selector would select every node of the cluster. It usually comes from an empty shell variable.
             return Err(Error::usage("name the nodes to empty, or select them with -l SELECTOR").hint(hint));
         }
@@ -324,7 +342,7 @@ impl Cli {
         for typed in &self.nodes {
             let name = match typed.split_once('/') {
                 None => typed.as_str(),
-                Some(("node" | "nodes" | "no", name)) => name,
+                Some((kind, name)) if is_kind(NODE, kind) => name,
                 Some((other, _)) => {
                     return Err(Error::usage(format!("expected resource of type node, got {other:?}")).hint(hint));
                 }

@@ -15,7 +15,7 @@ pub struct Switches {
     pub force: bool,
 
     /// Also evict pods that use emptyDir volumes; the data in these volumes is lost
-    #[arg(long)]
+    #[arg(long, alias = "delete-local-data")]
     pub delete_emptydir_data: bool,
 
     /// Accepted for compatibility with kubectl drain: pods of DaemonSets always stay
@@ -49,6 +49,10 @@ pub struct Switches {
         "powered_off", "delete", "surge", "force", "delete_emptydir_data", "disable_eviction", "grace_period", "pod_selector",
         "skip_wait_for_delete_timeout", "wait_jobs"])]
     pub uncordon: bool,
+
+    /// With --uncordon: restore every node that an evacuation has changed
+    #[arg(long)]
+    pub all: bool,
 
     /// Answer yes to every question, except whether a machine is powered off
     #[arg(long, short = 'y')]

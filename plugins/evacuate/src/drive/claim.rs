@@ -16,7 +16,7 @@ use super::{
     patch::{first_accepted, params},
     publish::set_conditions,
     runs::{self, NodeChange},
-    undo::{Back, back, is_cordoned},
+    undo::{Back, back, is_cordoned, is_cordoned_again},
 };
 use crate::{
     engine::event::{EventKind, Reply},
@@ -220,7 +220,9 @@ impl Run {
             let marked = self.is_marked(&node);
             match (is_cordoned(&node), marked, plain) {
                 (false, false, _) => return Ok(Write::Done(())),
-                (true, false, false) => return Err(Reply::Rejected("its cordon no longer belongs to this run".into())),
+                (true, _, false) if !marked || is_cordoned_again(&node) => {
+                    return Err(Reply::Rejected("its cordon no longer belongs to this run".into()));
+                }
                 _ => {}
             }
             if let Some(holder) = locks.usurper(&node, lock).await {

@@ -15,6 +15,7 @@ use crate::{
         evacuation::{Announcement, EVACUATION, EXCLUDE_LB, Evacuation},
     },
     gather::Nodes,
+    rules::commands,
 };
 
 /// How much of the patch is sent.
@@ -117,8 +118,10 @@ impl Cordon<'_> {
             format!(
                 "evacuate can cordon node/{name} only without annotations, because the server refuses them: {why}. So \
                  the node does not show who cordoned it and why{surge}. To undo the cordon later, run \
-                 'kubectl uncordon {name}', then 'kubectl evacuate {name} --uncordon', which removes only the \
-                 conditions"
+                 '{}', then '{}', which removes only the \
+                 conditions",
+                commands::uncordon(name),
+                commands::restore(name)
             )
         });
         let unlocked = unwritable.map(|why| unlocked(why, cordoned.form));

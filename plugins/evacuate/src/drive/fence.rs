@@ -4,6 +4,7 @@
 use k8s_openapi::{api::core::v1 as core, jiff::Timestamp};
 use kube::{Error, ResourceExt as _, api::ListParams};
 use serde_json::json;
+use upkeep::node::unexplained;
 
 use super::{
     Driver, Run,
@@ -17,6 +18,7 @@ use crate::{
     },
     facts::{Node, OUT_OF_SERVICE, OUT_OF_SERVICE_TAINT, OutOfService, Ready},
     gather::unreachable::last_heard,
+    rules::commands,
 };
 
 /// The value of the taint in the Kubernetes documentation; nothing reads it.
@@ -35,8 +37,12 @@ impl Run {
                 return Ok(None);
             }
             let all = lists.all::<core::Node, Heard>(ListParams::default()).await?;
-            let silent = all.iter().filter(|n| n.0 == Ready::Unknown).count();
-            Ok(Some((silent, all.len())))
+            let silent: Vec<&str> = all
+                .iter()
+                .filter(|n| n.0 == Ready::Unknown)
+                .map(|n| n.1.as_str())
+                .collect();
+            Ok(Some((unexplained(&silent, &self.driver.confirmed_off), all.len())))
         };
         let lease = async { Ok(last_heard(&client, name).await) };
         let (node, renewed, silent) = futures::try_join!(self.driver.locks.nodes.get_opt(name), lease, all)?;
@@ -104,7 +110,8 @@ impl Run {
             self.bare.borrow_mut().insert(name.to_owned());
             let text = format!(
                 "node/{name} is tainted without an annotation, because the server refuses it: {why}. If this run is \
-                 interrupted, the taint stays: 'kubectl taint node {name} {OUT_OF_SERVICE_TAINT}-' removes it"
+                 interrupted, the taint stays: '{}' removes it",
+                commands::untaint(name)
             );
             self.tell(EventKind::Degraded { text });
         }
@@ -119,11 +126,11 @@ pub fn without_taint(node: &core::Node) -> Vec<core::Taint> {
     others.cloned().collect()
 }
 
-/// Only the readiness of a node, because all nodes are counted.
-struct Heard(Ready);
+/// Only readiness and name of a node, because all nodes are counted.
+struct Heard(Ready, String);
 
 impl From<core::Node> for Heard {
     fn from(node: core::Node) -> Self {
-        Self(Node::from(node).ready)
+        Self(Ready::of_node(&node).0, node.name_any())
     }
 }

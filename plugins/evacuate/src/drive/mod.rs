@@ -40,7 +40,7 @@ use crate::{
         event::{Command, Event, EventKind, Millis, Outcome},
     },
     facts::{Node, evacuation::Announcement},
-    gather::locks::Locks,
+    gather::{locks::Locks, sandboxes},
     rules::{
         filters::Rules,
         options::{duration, millis},
@@ -53,6 +53,9 @@ const LISTS: usize = 8;
 /// How often the live view is redrawn if nothing happens.
 const REDRAW: Duration = Duration::from_millis(500);
 
+/// How often Events are read while pods are past their grace period.
+const EXPLAIN: Duration = Duration::from_secs(10);
+
 /// What the driver needs besides the state.
 pub struct Driver {
     pub connection: Connection,
@@ -63,6 +66,8 @@ pub struct Driver {
     pub rules: Rules,
     pub pod_selector: Option<String>,
     pub chunk: u32,
+    /// `--confirm-off`.
+    pub confirmed_off: Vec<String>,
     pub locks: Locks,
     pub wish: Announcement,
     /// The nodes as preflight has read them, until they are cordoned.
@@ -88,6 +93,8 @@ struct Run {
     claims: RefCell<BTreeMap<String, Held>>,
     /// Names of nodes that this run has tainted without an annotation, because the server refused it.
     bare: RefCell<BTreeSet<String>>,
+    /// Names of nodes whose failing CNI plugin was reported.
+    explained: RefCell<BTreeSet<String>>,
     /// [`LISTS`] permits.
     listing: Semaphore,
 }
@@ -120,6 +127,7 @@ impl Driver {
             to,
             claims: RefCell::default(),
             bare: RefCell::default(),
+            explained: RefCell::default(),
             listing: Semaphore::new(LISTS),
         };
         let mut tasks = Tasks {
@@ -131,6 +139,7 @@ impl Driver {
         let mut signal = None;
         let mut heartbeat = tokio::time::interval(HEARTBEAT);
         let mut redraw = tokio::time::interval(REDRAW);
+        let mut explain = tokio::time::interval(EXPLAIN);
         let mut commands = state.start();
         loop {
             tasks.carry_out(commands, watcher);
@@ -152,6 +161,7 @@ impl Driver {
                 () = sleep_until(wake) => EventKind::Tick,
                 what = from.recv() => what.unwrap_or(EventKind::Tick),
                 _ = heartbeat.tick() => { tasks.renew_claims(); commands = Vec::new(); continue }
+                _ = explain.tick() => { tasks.explain(state.stopping(true)); commands = Vec::new(); continue }
                 // Ages and grace periods change without events.
                 _ = redraw.tick() => EventKind::Tick,
             };
@@ -181,6 +191,20 @@ impl Tasks {
                 command => self.begin(command),
             }
         }
+    }
+
+    /// Shows once for each node that its CNI plugin keeps these pods from stopping.
+    fn explain(&mut self, mut pods: Vec<(ObjRef, String)>) {
+        let run = Rc::clone(&self.run);
+        pods.retain(|(_, node)| !run.explained.borrow().contains(node));
+        self.requests.spawn_local(async move {
+            for (node, finding) in sandboxes::failing(&run.lists(), pods).await {
+                if run.explained.borrow_mut().insert(node) {
+                    let hint = finding.hint.unwrap_or_default();
+                    run.tell(EventKind::Warning(format!("{}; {hint}", finding.evidence)));
+                }
+            }
+        });
     }
 
     /// Renews all locks, to show that this run is alive.

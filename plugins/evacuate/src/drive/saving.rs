@@ -199,11 +199,17 @@ impl RunBackup {
             [] => return findings,
             [(_, file)] => (
                 "1 Job fails, because its pods were evicted".to_owned(),
-                format!("'kubectl replace --force -f {}' starts it again", file.display()),
+                format!(
+                    "'{}' starts it again",
+                    command("kubectl replace --force -f", [&*file.to_string_lossy()])
+                ),
             ),
             jobs => (
                 format!("{} Jobs fail, because their pods were evicted", jobs.len()),
-                format!("'kubectl replace --force -f FILE' starts one again; the files are {folder}/*-job-*.yaml"),
+                format!(
+                    "'{}' starts one again; the files are {folder}/*-job-*.yaml",
+                    command("kubectl replace --force -f FILE", [])
+                ),
             ),
         };
         let jobs = lost.iter().map(|(job, _)| (*job).clone());

@@ -26,6 +26,8 @@ pub enum Cordon {
 pub struct Back {
     /// Who cordoned the node.
     pub cordon: Cordon,
+    /// Whether an annotation says that an evacuation cordoned it, now or earlier.
+    pub was_ours: bool,
     /// Descriptions of what else is removed.
     pub removed: Vec<&'static str>,
     /// Whether the out-of-service taint of others stays, which evicts every pod.
@@ -47,12 +49,26 @@ pub fn is_cordoned(node: &core::Node) -> bool {
     node.spec.as_ref().and_then(|s| s.unschedulable) == Some(true)
 }
 
+/// `kubectl uncordon` leaves our annotation on the node. An evacuation writes it together with its cordon, so a cordon
+/// with another field manager is a later one. Forged `managedFields` can only keep a node cordoned.
+pub fn is_cordoned_again(node: &core::Node) -> bool {
+    let fields = node
+        .managed_fields()
+        .iter()
+        .filter_map(|entry| Some(&entry.fields_v1.as_ref()?.0));
+    let mut cordons = fields
+        .filter(|fields| !fields["f:spec"]["f:unschedulable"].is_null())
+        .peekable();
+    let annotation = format!("f:{CORDONED}");
+    cordons.peek().is_some() && cordons.all(|fields| fields["f:metadata"]["f:annotations"][&annotation].is_null())
+}
+
 /// Builds the patches from the annotations of the node, which record everything that an evacuation did.
 pub fn back(node: &core::Node) -> Back {
     let evacuation = Evacuation::of(node);
     let has = |key: &str| node.annotations().contains_key(key);
     let by_run = |key: &str| node.annotations().get(key).is_some_and(|run| is_run_id(run));
-    let cordon = match (is_cordoned(node), by_run(CORDONED)) {
+    let cordon = match (is_cordoned(node), by_run(CORDONED) && !is_cordoned_again(node)) {
         (true, true) => Cordon::Ours,
         (true, false) => Cordon::Theirs,
         (false, _) => Cordon::None,
@@ -104,6 +120,7 @@ pub fn back(node: &core::Node) -> Back {
     });
     Back {
         cordon,
+        was_ours: by_run(CORDONED),
         removed: removed.into_iter().flatten().collect(),
         tainted: tainted && !fenced,
         labelled: node.labels().contains_key(EXCLUDE_LB) && !labelled,

@@ -10,7 +10,7 @@ use super::{
 use crate::{
     facts::{Budget, Pod, Uid, Workloads},
     rules::{
-        operators::Operator,
+        operators::{Operator, may_surge},
         options::OnBlocked,
         pdb::{self, Class},
     },
@@ -64,7 +64,10 @@ impl State {
             // Between two batches of our own evictions this is normal. Report it only if it lasts.
             (Some(Class::Shut { .. }), _) if recovering && lately(since) => return,
             (Some(class), _) => {
-                let text = sentence(budget, class);
+                let mut text = sentence(budget, class);
+                if ledger.shut.lacks_room {
+                    text += &format!("; a replacement is Pending without a node: {}", pdb::WITHOUT_ROOM);
+                }
                 self.say_blocked(key, Some(uid), &text);
                 self.remind(key, Some(uid), text);
                 return;
@@ -100,11 +103,14 @@ impl State {
 
     /// The hint about `--surge`, for a pod whose budget can never allow its eviction.
     fn surge_words(&self, key: &Key, budget: &Budget) -> &'static str {
-        let owner = self.pods.get(key).and_then(|e| e.pod.owner.as_ref());
         if self.surge_failed(key) {
             return "; its surge was given up";
         }
-        if owner.is_none_or(|o| o.kind != "ReplicaSet") {
+        if !self
+            .pods
+            .get(key)
+            .is_some_and(|entry| may_surge(&entry.pod, &self.workloads))
+        {
             return "";
         }
         // Preflight expected the budget to recover, so it planned no surge.
@@ -130,6 +136,7 @@ impl State {
             ledger.shut.class = Some(nothing_known);
             return;
         };
+        ledger.shut.lacks_room = pods.iter().any(|pod| pdb::is_unscheduled(pod, &ledger.budget));
         let known = controllers.as_ref();
         let class = pdb::classify(&ledger.budget, pods.iter(), needed.max(1), ledger.baseline, known);
         // The replicas that the controllers want decide whether it is "never", and show what is missing.

@@ -1,5 +1,8 @@
 //! Pods that are Terminating: what each waits for, and what to report if it takes too long.
 
+use k8s_openapi::jiff::Timestamp;
+use upkeep::report::ObjRef;
+
 use super::{
     State,
     event::Note,
@@ -15,6 +18,19 @@ const PATIENCE: i64 = 2_000;
 const ACCEPTED_PATIENCE: i64 = 5_000;
 
 impl State {
+    /// The pods that wait for their kubelet, each with its node. `overdue`: only those past their grace period.
+    pub fn stopping(&self, overdue: bool) -> Vec<(ObjRef, String)> {
+        let is_due = |at: Timestamp| !overdue || self.now - at.as_millisecond() > PATIENCE;
+        let pods = self
+            .pods
+            .all()
+            .filter(|(_, entry)| matches!(entry.progress, Progress::Terminating { .. }));
+        let pods = pods
+            .map(|(_, entry)| &entry.pod)
+            .filter(|pod| pod.deletion.is_some_and(is_due) && !self.is_off(&pod.node));
+        pods.map(|pod| (pod.reference(), pod.node.clone())).collect()
+    }
+
     /// What a Terminating pod waits for: its grace period, a finalizer, or its kubelet.
     pub(super) fn termination(&self, entry: &Entry) -> String {
         let Some(deletion) = entry.pod.deletion else {

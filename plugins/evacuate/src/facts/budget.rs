@@ -53,6 +53,8 @@ pub struct Budget {
     pub name: String,
     /// `metadata.uid`.
     pub uid: Uid,
+    /// `metadata.labels`.
+    pub labels: BTreeMap<String, String>,
     selector: Option<Selector>,
     /// `metadata.ownerReferences`, the controller first.
     pub owners: Vec<Owner>,
@@ -152,6 +154,7 @@ impl From<api::PodDisruptionBudget> for Budget {
             namespace: meta.namespace.unwrap_or_default(),
             name: meta.name.unwrap_or_default(),
             uid: meta.uid.unwrap_or_default(),
+            labels: meta.labels.unwrap_or_default(),
             // A selector with an operator that this build does not know matches nothing here; the server decides then.
             selector: spec.selector.and_then(|selector| Selector::try_from(selector).ok()),
             owners: owners.into_iter().map(Owner::from).collect(),

@@ -123,6 +123,8 @@ pub struct Partial {
 /// Lists that did not have to be read are empty.
 #[derive(Debug, Clone, Default)]
 pub struct Facts {
+    /// `--confirm-off`: the user has checked the machines of these nodes.
+    pub confirmed_off: Vec<String>,
     /// When the cluster was read.
     pub now: Timestamp,
     /// The nodes to be drained, in the order of the command line.

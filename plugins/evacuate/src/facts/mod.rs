@@ -19,12 +19,13 @@ pub use budget::{Budget, Threshold, Unhealthy};
 pub use cluster::{Attachment, Claimed, Facts, Meta, Partial, Silence, Volume, Volumes, Webhook};
 pub use deployment::{Deployment, Scaler};
 pub use job::{JOB, Job, Jobs};
-pub use node::{CORDONED, Node, OUT_OF_SERVICE, OUT_OF_SERVICE_TAINT, OutOfService, is_node_name};
+pub use node::{CORDONED, Node, OUT_OF_SERVICE, OUT_OF_SERVICE_TAINT, OutOfService};
 #[cfg(test)]
 pub use pod::Phase;
 pub use pod::{Claim, Owner, Pod, UNSCHEDULABLE_TAINT, tolerates};
 pub use quantity::{Milli, Resources};
 pub use scaling::{Quota, Scaling};
+pub use upkeep::args::is_subdomain as is_node_name;
 pub use upkeep::node::Ready;
 pub use workload::{Workload, Workloads};
 

@@ -19,15 +19,6 @@ pub const OUT_OF_SERVICE_TAINT: &str = upkeep::node::OUT_OF_SERVICE;
 /// Annotation: which run set the out-of-service taint. Stays as long as the taint.
 pub const OUT_OF_SERVICE: &str = "kubectl-upkeep/out-of-service";
 
-/// Whether a text is a valid node name, that is, a DNS subdomain. Anything else could change the path of a request.
-pub fn is_node_name(name: &str) -> bool {
-    let edge = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
-    name.len() <= 253
-        && name.starts_with(edge)
-        && name.ends_with(edge)
-        && name.chars().all(|c| edge(c) || matches!(c, '-' | '.'))
-}
-
 #[derive(Debug, Clone)]
 pub struct Node {
     /// `metadata.name`.

@@ -7,7 +7,7 @@ use upkeep::{
     Error, Result,
     access::Right,
     client::{Connection, Server},
-    ui::list,
+    ui::{command, list},
 };
 
 pub const PATCH_NODES: Right = Right::new("patch", "", "nodes", "");
@@ -71,7 +71,10 @@ pub async fn require(
         .map_or(String::new(), |user| format!(" (user {user:?} of the kubeconfig)"));
     let error = Error::failed(format!("you lack permissions for this run{who}; nothing was changed"));
     let error = missing.into_iter().fold(error, |error, text| error.caused_by(text));
-    Err(error.hint("ask for these permissions (docs/rbac has ClusterRoles for evacuate), or list yours with 'kubectl auth can-i --list'"))
+    Err(error.hint(format!(
+        "ask for these permissions (docs/rbac has ClusterRoles for evacuate), or list yours with '{}'",
+        command("kubectl auth can-i --list", [])
+    )))
 }
 
 /// Whether and how this server evicts pods.

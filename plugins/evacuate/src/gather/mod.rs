@@ -7,6 +7,7 @@ mod details;
 mod lists;
 pub mod locks;
 mod owners;
+pub mod sandboxes;
 pub mod surge;
 pub mod unreachable;
 mod webhooks;
@@ -28,7 +29,7 @@ use upkeep::{
     Error, Result,
     client::{Connection, Lost},
     report::{Finding, ObjRef, Seen},
-    ui::plural,
+    ui::{command, plural},
 };
 
 use self::locks::{Claims, Locks};
@@ -65,6 +66,7 @@ pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -
     };
     let mut facts = Facts {
         now: Timestamp::now(),
+        confirmed_off: options.confirmed_off.clone(),
         nodes,
         budgets,
         webhooks: hooks?,
@@ -99,8 +101,10 @@ pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -
 async fn pods_of(lists: &Lists, targets: &[Node]) -> Result<Vec<Pod>> {
     let found = on_each(targets, |here| lists.whole::<core::Pod, Pod>(here)).await;
     found.map_err(|error| {
-        let hint =
-            "evacuate must list the pods of a node in all namespaces; check with: kubectl auth can-i list pods -A";
+        let hint = format!(
+            "evacuate must list the pods of a node in all namespaces; check with: {}",
+            command("kubectl auth can-i list pods -A", [])
+        );
         lists.explain(&error).hint(hint)
     })
 }

@@ -122,12 +122,13 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     let surging: BTreeSet<Uid> = surges.pods.keys().cloned().collect();
     let evicted: Vec<&Pod> = asked_to_go.into_iter().filter(|p| !surging.contains(&p.uid)).collect();
     // Without the pods of other nodes, what a budget allows cannot be calculated: only the server's responses tell.
-    let consent = match facts.counted_budgets() {
+    let mut consent = match facts.counted_budgets() {
         Some(_) if settings.verb != Verb::Delete => budgets::consent(facts, &evicted, options),
         _ => budgets::Consent::default(),
     };
-    findings.extend(consent.findings);
     let mut fits = capacity::place(facts, &moved, &surging);
+    consent.check_room(facts, &evicted, &fits, options.on_blocked);
+    findings.extend(consent.findings);
     findings.extend(no_room(&moved, &fits));
     findings.extend(facts.claimed.iter().map(claimed));
     findings.extend(other_managers::other_managers(facts));

@@ -117,7 +117,10 @@ impl<'a> Document<'a> {
     /// A document that cannot be written.
     pub fn print(&self, ui: &Ui, format: Format) -> Result<()> {
         if format.is_document() {
-            ui.document(&output::document(format, self)?);
+            ui.document(&match ui.is_version_1() {
+                true => output::document(format, &as_version_1(json!(self)))?,
+                false => output::document(format, self)?,
+            });
         }
         Ok(())
     }
@@ -217,4 +220,26 @@ pub fn of_run<'a>(
         remaining: [state.pod_rows(), state.untouched_rows(), state.staying_rows()].concat(),
         ..document(preview, json!(outcome), exit, nodes.collect())
     }
+}
+
+/// The states that have another name in version 1: the list that has them, the name, and that of version 1.
+const RENAMED: [(&str, &str, &str); 8] = [
+    ("nodes", "Untainting", "Lifting"),
+    ("nodes", "Deleting", "Removing"),
+    ("nodes", "Deleted", "Removed"),
+    ("nodes", "NotDeleted", "Kept"),
+    ("nodes", "ReplacementsNotReady", "Unreplaced"),
+    ("nodes", "PartlyDrained", "Drained"),
+    ("remaining", "NotStarted", "NotAsked"),
+    ("remaining", "Skipped", "Left"),
+];
+
+fn as_version_1(mut document: Value) -> Value {
+    document["version"] = json!(1);
+    for (list, name, old) in RENAMED {
+        let rows = document[list].as_array_mut().into_iter().flatten();
+        rows.filter(|row| row["state"] == name)
+            .for_each(|row| row["state"] = json!(old));
+    }
+    document
 }

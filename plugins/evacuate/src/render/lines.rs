@@ -7,7 +7,7 @@ use std::{
 
 use upkeep::{
     report::ObjRef,
-    ui::{Ui, escape},
+    ui::{Ui, command, escape},
 };
 
 use super::short;
@@ -49,7 +49,7 @@ impl Watcher for Lines<'_> {
                 let how = match verb {
                     Verb::Evict => "evicted",
                     Verb::Delete => "deleted",
-                    Verb::Surge => "replaced",
+                    Verb::Surge => self.ui.versioned("replaced", "surged"),
                 };
                 format!("pod/{} {how}", pod.name)
             }
@@ -146,8 +146,8 @@ pub fn talk(ui: &Ui, quiet: bool, note: &Note) {
             ));
             let namespace = pod.namespace.as_deref().unwrap_or("default");
             ui.hint(&format!(
-                "'kubectl finalize pod {} -n {namespace}' shows what to do",
-                pod.name
+                "'{}' shows what to do",
+                command("kubectl finalize pod", [&pod.name, "-n", namespace])
             ));
         }
         Note::Trouble { pod, text } => ui.warning(&format!("pod {}: {}", short(pod), escape(text))),

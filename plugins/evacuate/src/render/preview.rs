@@ -1,7 +1,6 @@
 //! The preview: what will happen to each pod, then budgets and findings.
 
 use upkeep::{
-    output::table,
     report::{Finding, Severity},
     ui::{Styles, Ui, escape, human_duration, plural},
 };
@@ -33,18 +32,18 @@ pub fn show(ui: &Ui, preview: &Preview) {
             1 => ", 1 other stays".to_owned(),
             n => format!(", {n} others stay"),
         };
-        ui.status(&format!(
+        ui.paragraph(&format!(
             "{}: {}{others}{left_out}",
             styles.bold(&escape(&format!("node/{node}"))),
             leaving(going, stuck),
         ));
         if !here.is_empty() {
             let rows = here.into_iter().map(|pod| row(pod, styles)).collect();
-            ui.status(&table(&["NAMESPACE", "POD", "ACTION", "BUDGET", "GRACE", "ROOM"], rows));
+            ui.status(&ui.status_table(&["NAMESPACE", "POD", "ACTION", "BUDGET", "GRACE", "ROOM"], rows));
         }
     }
     for BudgetPlan { budget, needed, .. } in &preview.budgets {
-        ui.status(&format!(
+        ui.paragraph(&format!(
             "{} ({}) {}: it allows {} now, and this run needs {needed}",
             styles.bold(&escape(&format!("budget/{}", short(&budget.reference())))),
             escape(&budget.stated()),

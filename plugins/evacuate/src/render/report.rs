@@ -2,22 +2,26 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use upkeep::{
-    output::table,
-    ui::{Ui, escape, plural},
-};
+use upkeep::ui::{Ui, escape, plural};
 
 use super::{moves::Move, short};
 use crate::{
     engine::{OwnCordon, State, event::Outcome, human, states::NodeState},
-    rules::options::Verb,
+    rules::{commands, options::Verb},
 };
 
 /// Prints each move to stdout, for `-o wide`.
 pub fn show_moves(ui: &Ui, moves: &[Move<'_>]) {
     if !moves.is_empty() {
-        let headers = ["NAMESPACE", "POD", "FROM", "TO", "REPLACEMENT", "READY"];
-        ui.data(&table(&headers, moves.iter().map(row).collect()));
+        let headers = [
+            "NAMESPACE",
+            "POD",
+            "FROM",
+            "TO",
+            ui.versioned("REPLACEMENT", "SUCCESSOR"),
+            "READY",
+        ];
+        ui.data(&ui.table(&headers, moves.iter().map(row).collect()));
     }
 }
 
@@ -84,8 +88,8 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
                 OwnCordon::No => "was cordoned before and stays cordoned",
             };
             let back = match node.own_cordon == OwnCordon::Maybe || node.cordoned_by_evacuation {
-                true => format!("kubectl evacuate {name} --uncordon"),
-                false => format!("kubectl uncordon {name}"),
+                true => commands::restore(&name),
+                false => commands::uncordon(&name),
             };
             ui.hint(&format!("it {how}; re-run to continue, or '{back}' to restore it"));
         }
@@ -99,7 +103,8 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
         let node = escape(node);
         ui.warning(&format!(
             "node/{node} may still have the out-of-service taint, which evicts all its pods when the node comes back; \
-             'kubectl evacuate {node} --uncordon' removes it"
+             '{}' removes it",
+            commands::restore(&node)
         ));
     }
     let mut left = state.pod_rows();
@@ -115,7 +120,7 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
                 escape(&r.reason),
             ]
         });
-        ui.status(&table(&["NODE", "REMAINING POD", "STATE", "REASON"], rows.collect()));
+        ui.status(&ui.status_table(&["NODE", "REMAINING POD", "STATE", "REASON"], rows.collect()));
         if more > 0 {
             ui.status(&format!("... and {more} more"));
         }

@@ -1,7 +1,9 @@
 //! Rules and options that several modules use.
 
+pub mod commands;
 pub mod filters;
 pub mod jobs;
+mod known;
 pub mod operators;
 pub mod options;
 pub mod pdb;

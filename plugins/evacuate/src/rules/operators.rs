@@ -3,11 +3,15 @@
 //! Operators move labels between pods, delete or replace budgets, and move pods themselves once the node is cordoned
 //! (CloudNativePG, Longhorn, Rook, Strimzi). Their next step is unknown, so evacuate waits instead of refusing.
 //!
-//! ownerReferences are free text that any user of the namespace can write. They only appear in hints and turn a refusal into
-//! waiting; nothing is forced because of them.
+//! Any custom resource counts as such an owner, unless [`known`] says that it does not react. Known operators are also
+//! recognised by their labels.
+//!
+//! Any user of the namespace can write ownerReferences and labels. They only appear in hints and choose between a refusal
+//! and waiting; nothing is forced because of them.
 
-use std::fmt;
+use std::{collections::BTreeMap, fmt};
 
+use super::known;
 use crate::facts::{Budget, Owner, Pod, Workloads};
 
 /// API groups that kube-apiserver itself serves. Custom resources can use other groups of `k8s.io` (the Gateway API), so
@@ -46,17 +50,13 @@ pub fn is_own(owner: &Owner) -> bool {
     OWN_GROUPS.contains(&owner.group())
 }
 
-/// The custom resource that owns a budget or a pod, as a name for its operator.
+/// Names an operator after "the operator of": by its custom resource, or by the object that has its labels.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Operator {
-    kind: String,
-    name: String,
-    group: String,
-}
+pub struct Operator(String);
 
 impl fmt::Display for Operator {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} ({})", self.kind, self.name, self.group)
+        f.write_str(&self.0)
     }
 }
 
@@ -64,22 +64,36 @@ impl Operator {
     fn of(owner: &Owner, workloads: Option<&Workloads>) -> Option<Self> {
         let first = (!is_own(owner)).then_some(owner);
         let above = || workloads?.chain(owner).find(|owner| !is_own(owner));
-        let found = first.or_else(above)?;
-        let cut = |text: &str| text.chars().take(LONGEST).collect();
-        Some(Self {
-            kind: cut(&found.kind),
-            name: cut(&found.name),
-            group: cut(found.group()),
-        })
+        let found = first.or_else(above).filter(|found| !known::is_passive(found))?;
+        let cut = |text: &str| text.chars().take(LONGEST).collect::<String>();
+        Some(Self(format!(
+            "{} {} ({})",
+            cut(&found.kind),
+            cut(&found.name),
+            cut(found.group())
+        )))
+    }
+
+    fn by_labels(kind: &str, name: &str, labels: &BTreeMap<String, String>) -> Option<Self> {
+        let known = known::reacting(labels)?;
+        Some(Self(format!("{kind} {name} ({}, which {})", known.name, known.does)))
     }
 
     pub fn of_budget(budget: &Budget, workloads: Option<&Workloads>) -> Option<Self> {
-        budget.owners.iter().find_map(|owner| Self::of(owner, workloads))
+        let owner = budget.owners.iter().find_map(|owner| Self::of(owner, workloads));
+        owner.or_else(|| Self::by_labels("budget", &budget.name, &budget.labels))
     }
 
     pub fn of_pod(pod: &Pod, workloads: Option<&Workloads>) -> Option<Self> {
-        pod.owner.as_ref().and_then(|owner| Self::of(owner, workloads))
+        let owner = pod.owner.as_ref().and_then(|owner| Self::of(owner, workloads));
+        owner.or_else(|| Self::by_labels("pod", &pod.name, &pod.labels))
     }
+}
+
+/// Whether `--surge` may be able to move the pod: no other kind than a Deployment is known to own its ReplicaSet.
+pub fn may_surge(pod: &Pod, workloads: &Workloads) -> bool {
+    let set = pod.owner.as_ref().filter(|owner| owner.kind == "ReplicaSet");
+    set.is_some_and(|set| workloads.chain(set).nth(1).is_none_or(is_own))
 }
 
 #[cfg(test)]
@@ -107,7 +121,9 @@ mod tests {
             ("batch/v1", "Job", false),
             ("extensions/v1beta1", "ReplicaSet", false),
             ("postgresql.cnpg.io/v1", "Cluster", true),
-            ("apps.kruise.io/v1alpha1", "CloneSet", true),
+            ("apps.kruise.io/v1alpha1", "CloneSet", false),
+            ("argoproj.io/v1alpha1", "Rollout", false),
+            ("argoproj.io/v1alpha1", "Workflow", true),
             ("gateway.networking.k8s.io/v1", "Gateway", true),
             ("jobset.x-k8s.io/v1alpha2", "JobSet", true),
             ("apps.example/v1", "Deployment", true),

@@ -2,7 +2,11 @@
 
 use std::time::Duration;
 
-use upkeep::{args::DryRun, output::Format};
+use upkeep::{
+    Error, Result,
+    args::{DryRun, is_subdomain},
+    output::Format,
+};
 
 use super::filters::{Allowed, Rules};
 
@@ -30,6 +34,8 @@ pub struct Options {
     pub surge: SurgeMode,
     /// `--powered-off`.
     pub powered_off: PoweredOff,
+    /// `--confirm-off`.
+    pub confirmed_off: Vec<String>,
     /// `--order=priority`: pods of lower priority leave before others are evicted.
     pub by_priority: bool,
     /// `--parallel`: nodes that are drained at the same time.
@@ -46,6 +52,8 @@ pub struct Options {
     pub uncordon_on_abort: bool,
     /// `--uncordon`: restore nodes instead.
     pub uncordon: bool,
+    /// `--all`: restore every node that an evacuation has changed.
+    pub all: bool,
     /// `--exclude-lb`.
     pub exclude_lb: bool,
     /// `--reason`.
@@ -75,6 +83,7 @@ impl Default for Options {
             on_blocked: OnBlocked::Patient,
             surge: SurgeMode::Off,
             powered_off: PoweredOff::Ask,
+            confirmed_off: Vec::new(),
             by_priority: false,
             parallel: 1,
             concurrency: 32,
@@ -83,6 +92,7 @@ impl Default for Options {
             delete: false,
             uncordon_on_abort: false,
             uncordon: false,
+            all: false,
             exclude_lb: false,
             reason: None,
             take_over: Vec::new(),
@@ -110,6 +120,25 @@ pub struct Settings {
 }
 
 impl Options {
+    /// What the command line refuses, for other programs.
+    pub(crate) fn check_nodes(&self) -> Result<()> {
+        if !self.all
+            && self
+                .selector
+                .as_ref()
+                .is_some_and(|selector| selector.trim().is_empty())
+        {
+            return Err(Error::usage("an empty selector would select every node"));
+        }
+        if self.selector.is_some() && !self.names.is_empty() {
+            return Err(Error::usage("cannot specify both a node name and a selector"));
+        }
+        match self.names.iter().find(|name| !is_subdomain(name)) {
+            Some(name) => Err(Error::usage(format!("{name:?} is not the name of a node"))),
+            None => Ok(()),
+        }
+    }
+
     /// `--wait-jobs=DURATION`.
     pub fn wait_jobs_for(&self) -> Option<Duration> {
         match self.allowed.wait_jobs {

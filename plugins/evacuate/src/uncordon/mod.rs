@@ -23,7 +23,7 @@ use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     client::{Connection, Item, Write, update},
-    ui::Ui,
+    ui::{Ui, rerun},
 };
 
 use self::{
@@ -61,6 +61,9 @@ pub async fn run(options: &Options, ui: &Ui, connection: &Connection, locks: &Lo
         nodes: nodes?,
         left: Vec::new(),
     };
+    if options.all && bench.nodes.is_empty() {
+        ui.status("no node has the annotations of an evacuation: nothing to restore");
+    }
     let holders = busy::holders(ui, &bench.nodes, &claims, locks).await;
     bench.leave(&holders.words);
     if bench.is_over() {
@@ -74,10 +77,12 @@ pub async fn run(options: &Options, ui: &Ui, connection: &Connection, locks: &Lo
     bench.leave(&doubtful(options, ui, &bench.nodes)?);
     if bench.is_over() {
         let error = bench.refused();
-        return Err(error.hint(match options.names.len() {
-            1 => "re-run with --yes to restore it anyway",
-            _ => "re-run with --yes to restore them anyway, or name only one node in each command",
-        }));
+        return Err(error
+            .hint(match options.names.len() {
+                1 => "re-run with --yes to restore it anyway",
+                _ => "re-run with --yes to restore them anyway, or name only one node in each command",
+            })
+            .hint(rerun(["--yes"])));
     }
     // Surges are undone first: while a Deployment has surplus pods, its pods on these nodes are the ones to be deleted.
     let surges = surges::undo(connection, ui, &bench.nodes, &claims, locks, options).await?;
@@ -208,6 +213,13 @@ fn stuck(surges: &[Undone]) -> BTreeMap<String, String> {
 }
 
 async fn read(connection: &Connection, locks: &Locks, options: &Options) -> Result<Vec<core::Node>> {
+    if options.all {
+        let lists = Lists::new(connection, options.chunk);
+        let found = lists.all::<core::Node, core::Node>(ListParams::default()).await;
+        let mut nodes = found.map_err(|error| lists.explain(&error))?;
+        nodes.retain(|node| back(node).patch.is_some());
+        return Ok(nodes);
+    }
     if let Some(selector) = &options.selector {
         let lists = Lists::new(connection, options.chunk);
         let params = ListParams::default().labels(selector);

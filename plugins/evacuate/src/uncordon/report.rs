@@ -11,7 +11,7 @@ use super::surges::Undone;
 use crate::{
     drive::undo::{Back, Cordon},
     render::document::VERSION,
-    rules::options::Options,
+    rules::{commands, options::Options},
 };
 
 /// The document of `-o json` and `-o yaml`.
@@ -25,7 +25,7 @@ pub fn document(ui: &Ui, options: &Options, exit: Exit, surges: Vec<Undone>, nod
     }
     let document = Document {
         kind: "Uncordon",
-        version: VERSION,
+        version: ui.versioned(VERSION, 1),
         dry_run: options.dry_run.name(),
         exit_code: exit.code(),
         nodes,
@@ -48,14 +48,16 @@ pub fn say(ui: &Ui, options: &Options, name: &str, back: &Back) {
     }
     if back.cordon == Cordon::Theirs {
         ui.warning(&format!(
-            "node/{name} stays cordoned, because no annotation says that an evacuation cordoned it; \
-             'kubectl uncordon {name}' uncordons it"
+            "node/{name} stays cordoned, because {}; '{}' uncordons it",
+            why_cordoned(back),
+            commands::uncordon(&name)
         ));
     }
     if back.tainted {
         ui.warning(&format!(
             "node/{name} keeps its out-of-service taint, because no evacuation set it: the taint evicts every pod; \
-             'kubectl taint node {name} node.kubernetes.io/out-of-service-' removes it"
+             '{}' removes it",
+            commands::untaint(&name)
         ));
     }
     if back.labelled {
@@ -125,9 +127,15 @@ impl Row {
             cordoned: back.cordon == Cordon::Theirs,
             tainted: back.tainted,
             labelled: back.labelled,
+            reason: (back.cordon == Cordon::Theirs).then(|| why_cordoned(&back).to_owned()),
             removed: back.removed,
-            reason: (back.cordon == Cordon::Theirs)
-                .then(|| "no annotation says that an evacuation cordoned it".to_owned()),
         }
+    }
+}
+
+fn why_cordoned(back: &Back) -> &'static str {
+    match back.was_ours {
+        true => "another user or controller set its present cordon",
+        false => "no annotation says that an evacuation cordoned it",
     }
 }

@@ -15,7 +15,7 @@ use super::{
     reconcile::{Connected, ControlLoop},
     states::NodeState,
 };
-use crate::rules::options::Verb;
+use crate::rules::{commands, options::Verb};
 
 impl Node {
     /// Whether its machine is confirmed to be powered off.
@@ -187,7 +187,7 @@ impl Connected for Machine {
             End::Stays(why) => {
                 state.tell(Note::Warning(format!(
                     "cannot remove the out-of-service taint of node/{name}: {why}; when the node comes back, the taint evicts \
-                     all its pods; remove it with 'kubectl taint node {name} node.kubernetes.io/out-of-service-'"
+                     all its pods; remove it with '{}'", commands::untaint(&name)
                 )));
                 state.end_node(index, "cannot remove its out-of-service taint".into());
             }

@@ -11,7 +11,7 @@ use crate::{
     facts::{Budget, Facts, Pod, Unhealthy},
     preflight::pinned::pinned,
     rules::{
-        operators::Operator,
+        operators::{Operator, may_surge},
         options::{OnBlocked, Options, SurgeMode},
         pdb::{self, Class, Cure},
     },
@@ -147,10 +147,7 @@ impl BudgetPods<'_> {
 
     /// The `--surge` that moves the pods without an eviction. A pod that is pinned to its node has no other node to run on.
     fn surge(&self) -> Option<&'static str> {
-        let movable = |pod: &&Pod| {
-            let of_a_set = pod.owner.as_ref().is_some_and(|o| o.kind == "ReplicaSet");
-            of_a_set && pinned(pod, &self.facts.volumes).is_none()
-        };
+        let movable = |pod: &&Pod| may_surge(pod, &self.facts.workloads) && pinned(pod, &self.facts.volumes).is_none();
         let may = self.options.surge == SurgeMode::Off && self.pods.iter().any(movable);
         // "maxUnavailable 0" and "100%" allow no eviction however many pods run.
         may.then_some(match pdb::is_hopeless(self.budget) {
@@ -172,7 +169,7 @@ impl BudgetPods<'_> {
     }
 }
 
-fn deleted_after(milliseconds: i64) -> String {
+pub fn deleted_after(milliseconds: i64) -> String {
     let patience = human(milliseconds);
     format!("evacuate deletes pods blocked for {patience} (sooner if --timeout is close), bypassing the budget")
 }

@@ -2,6 +2,7 @@
 //! allow all five pods of a budget that allows one disruption.
 
 mod finding;
+mod room;
 #[cfg(test)]
 mod tests;
 

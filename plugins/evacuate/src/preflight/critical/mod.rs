@@ -5,7 +5,10 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::report::{Finding, Seen, Severity};
+use upkeep::{
+    report::{Finding, Seen, Severity},
+    ui::command,
+};
 
 use super::owners;
 use crate::{
@@ -193,7 +196,8 @@ fn finalizers(planned: &[&Pod]) -> Option<Finding> {
     };
     let evidence = format!("{pods} {}{more}", with_removers(&names));
     let hint = format!(
-        "{they} Terminating until the finalizers are removed; 'kubectl finalize pod' shows who should remove them"
+        "{they} Terminating until the finalizers are removed; '{}' shows who should remove them",
+        command("kubectl finalize pod", [])
     );
     finding("pod-finalizers", Severity::Warning, &held, evidence, &hint)
 }

@@ -16,7 +16,7 @@ use upkeep::{
 use crate::{
     engine::{fence::machine::Planned, human},
     facts::{Facts, Node, OUT_OF_SERVICE_TAINT, OutOfService, Pod, Ready},
-    rules::options::PoweredOff,
+    rules::{commands, options::PoweredOff},
 };
 
 /// One unreachable node whose pods are to be force-deleted.
@@ -256,8 +256,9 @@ fn left_over(node: &Node) -> Finding {
          comes back"
     );
     let hint = format!(
-        "undo it with 'kubectl evacuate {name} --uncordon'; or, if the machine is still powered off, re-run with \
-         --powered-off to continue"
+        "undo it with '{}'; or, if the machine is still powered off, re-run with \
+         --powered-off to continue",
+        commands::restore(name)
     );
     refusal("fence-unfinished", node, evidence, hint)
 }
@@ -267,10 +268,16 @@ pub const CUT_OFF: &str = "fence-cut-off";
 
 /// If too many nodes are unreachable, the control plane is probably cut off, not the nodes.
 fn cut_off(facts: &Facts, delete: bool) -> Option<Finding> {
-    let hint = or_only_evict("check the control plane and its network first", delete);
+    let mut hint = or_only_evict("check the control plane and its network first", delete);
     let evidence = match facts.nodes.known() {
         Some(nodes) => {
-            let silent = nodes.iter().filter(|n| n.ready == Ready::Unknown).count();
+            let silent: Vec<&str> = nodes
+                .iter()
+                .filter(|n| n.ready == Ready::Unknown)
+                .map(|n| n.name.as_str())
+                .collect();
+            hint.extend(node::how_to_confirm(&silent, "--powered-off").map(|how| format!("; {how}")));
+            let silent = node::unexplained(&silent, &facts.confirmed_off);
             is_cut_off(silent, nodes.len()).then(|| too_many(silent, nodes.len()))?
         }
         None => "cannot determine how many nodes are unreachable, because nodes cannot be listed".to_owned(),

@@ -1,5 +1,6 @@
 //! `--delete`: what would be lost or left behind if the Node object is deleted.
 
+mod etcd;
 #[cfg(test)]
 mod tests;
 
@@ -10,19 +11,21 @@ use upkeep::report::{Finding, ObjRef, Seen};
 use super::capacity::selects;
 use crate::facts::{Facts, Node, Pod, Ready, Volume};
 
-/// Labels of control plane nodes; kubeadm before 1.20 sets the second.
-const CONTROL_PLANE: [&str; 2] = [
+/// Labels of control plane nodes: the usual one, and those of kubeadm before 1.20, RKE and MicroK8s.
+const CONTROL_PLANE: [&str; 4] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
+    "node-role.kubernetes.io/controlplane",
+    "node.kubernetes.io/microk8s-controlplane",
 ];
 
 /// What prevents deleting the nodes, and warnings about it. `going` are the planned pods; `off` are the nodes whose
 /// machines are powered off: nothing stays on them.
 pub fn removal(facts: &Facts, going: &[&Pod], off: &BTreeSet<&str>) -> Vec<Finding> {
     let mut findings = Vec::new();
-    findings.extend(last_control_plane(facts));
+    findings.extend(last_control_plane(facts).or_else(|| etcd::unseen(facts)));
     for node in &facts.targets {
-        findings.extend(etcd_member(facts, node));
+        findings.extend(etcd::member(facts, node));
         findings.extend(attached(facts, node, going, off));
         findings.extend(local_volumes(facts, node));
         findings.extend(alive(node));
@@ -56,26 +59,6 @@ fn last_control_plane(facts: &Facts) -> Option<Finding> {
         let evidence = format!("without {going}, no Ready control plane node would be left");
         Finding::refusal("last-control-plane", evidence).hint("add another control plane node first")
     })
-}
-
-/// A static pod of etcd with the labels that kubeadm sets, in its namespace: in others, tenants can create such pods.
-fn etcd_member(facts: &Facts, node: &Node) -> Option<Finding> {
-    let is = |pod: &Pod, key: &str, value: &str| pod.labels.get(key).is_some_and(|v| v == value);
-    let is_member = |pod: &&Pod| pod.mirror && is(pod, "component", "etcd") && is(pod, "tier", "control-plane");
-    let system = facts.pods.iter().filter(|pod| pod.namespace == "kube-system");
-    let mut here = system.filter(|pod| pod.node == node.name);
-    let pod = here.find(is_member)?;
-    let evidence = format!(
-        "node/{} runs an etcd member, which would still count towards quorum after the node is deleted",
-        node.name
-    );
-    let hint = format!(
-        "if another control plane node is Ready, run 'kubectl evacuate {0}', then 'kubeadm reset' on the machine, then \
-         'kubectl delete node {0}'; without another one, the reset destroys the cluster",
-        node.name
-    );
-    let finding = Finding::refusal("etcd-member", evidence).about([pod.reference()]);
-    Some(finding.hint(hint))
 }
 
 /// A refusal, because it is unknown whether there is a reason for one.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::report::Seen;
+use upkeep::{report::Seen, ui::command};
 
 use crate::{
     facts::{
@@ -94,7 +94,10 @@ pub fn way(case: &DeploymentPods) -> Option<String> {
         true => ("resume the rollout", "resume"),
         false => ("wait for the rollout", "status"),
     };
-    let command = format!("kubectl -n {namespace} rollout {verb} deployment/{name}");
+    let command = command(
+        "kubectl -n",
+        [namespace, "rollout", verb, &format!("deployment/{name}")],
+    );
     Some(format!("{before}: {command}"))
 }
 

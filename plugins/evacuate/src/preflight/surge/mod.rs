@@ -56,7 +56,7 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
         }
     };
     let mut groups = BTreeMap::<&str, (&Deployment, Vec<Candidate>)>::new();
-    let mut others = Vec::new();
+    let (mut others, mut managed) = (Vec::new(), Vec::new());
     for candidate in candidates {
         let uid = scaling.deployment_of(candidate.pod);
         match deployments.iter().find(|d| Some(&d.uid) == uid) {
@@ -65,12 +65,13 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
                 group.1.push(candidate);
             }
             // Its operator moves it.
-            None if candidate.managed => {}
+            None if candidate.managed => managed.push(candidate.pod),
             None => others.push(candidate.pod),
         }
     }
-    let reason = "only Deployments can be scaled up temporarily".to_owned();
-    surges.refuse(None, &others, &[reason], None, on_blocked);
+    let reasons = ["only Deployments can be scaled up temporarily".to_owned()];
+    surges.refuse(None, &others, &reasons, None, on_blocked);
+    surges.refuse(None, &managed, &reasons, None, OnBlocked::Wait);
     let cut_off = cut_off(facts, scaling, deployments, &groups);
     let moved = groups.values().flat_map(|(_, group)| group);
     let fits = capacity::place(facts, planned, &moved.map(|c| c.pod.uid.clone()).collect());
