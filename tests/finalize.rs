@@ -58,6 +58,10 @@ mod restore;
 mod rights;
 #[path = "finalize/scan.rs"]
 mod scan;
+#[path = "finalize/stored.rs"]
+mod stored;
+#[path = "finalize/surprises.rs"]
+mod surprises;
 #[path = "finalize/traces.rs"]
 mod traces;
 #[path = "finalize/usage.rs"]

@@ -22,7 +22,7 @@ const EVACUATE: &[&[&str]] = &[
     &["run"],
 ];
 const FINALIZE: &[&[&str]] = &[
-    &["facts", "words", "input", "exit"],
+    &["facts", "words", "exit"],
     &["knowledge", "bypass"],
     &["remedy", "restore"],
     &["gather", "diagnose", "options"],

@@ -66,10 +66,10 @@ fn s02_a_dead_api_holds_every_namespace() {
         blocks the deletion of namespace/s02
         possible steps:
           by hand     restore service kube-system/gone and its pods
-          by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
+          neutralise  [can leave objects behind] save and delete APIService v1beta1.custom.example.io, if you no longer need its API (--delete-apiservice=v1beta1.custom.example.io)
           finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=custom.example.io: this can leave objects behind
+      hint: as a last resort, re-run with --force-up-to=neutralise --delete-apiservice=v1beta1.custom.example.io: this can leave objects behind
     --- exit Some(0)
     "#);
     let listed = ["ns", "s02", "--force-up-to=finalize", "--leave-behind=configmaps"];
@@ -89,12 +89,12 @@ fn s02_a_dead_api_holds_every_namespace() {
         blocks the deletion of namespace/s02
         possible steps:
           by hand     restore service kube-system/gone and its pods
-          by hand     delete APIService v1beta1.custom.example.io if you no longer need its API
+          neutralise  [can leave objects behind] save and delete APIService v1beta1.custom.example.io, if you no longer need its API (--delete-apiservice=v1beta1.custom.example.io)
           finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
     --- stderr
     error: namespace/s02 is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
-      hint: as a last resort, re-run with --force-up-to=finalize --leave-behind=custom.example.io: this can leave objects behind
+      hint: as a last resort, re-run with --force-up-to=neutralise --delete-apiservice=v1beta1.custom.example.io: this can leave objects behind
     --- exit Some(4)
     "#);
     assert_eq!(cluster.get(KIND, "", name).unwrap()["spec"], before);

@@ -7,7 +7,7 @@ use std::{
 };
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, wait_for};
 
 use crate::{
     kit::{Ran, command, finalize, kubectl},
@@ -16,7 +16,12 @@ use crate::{
 
 /// Runs the plugin on its own terminal (`script`) and types these answers. All output is on stderr.
 pub fn typed(scene: &Scene, args: &[&str], answers: &[&str]) -> Ran {
-    let plugin = command(scene.cluster, args);
+    typed_on(scene.cluster, args, answers)
+}
+
+/// As [`typed`], on any cluster.
+pub fn typed_on(cluster: &Cluster, args: &[&str], answers: &[&str]) -> Ran {
+    let plugin = command(cluster, args);
     let words = plugin.get_args().map(|word| word.to_string_lossy().into_owned());
     let words: Vec<String> = std::iter::once(env!("CARGO_BIN_EXE_kubectl-finalize").to_owned())
         .chain(words)
@@ -81,7 +86,7 @@ fn a_no_ends_the_run() {
     let scene = held("asked", &["example.com/cleanup"]);
     assert_steps!(typed(&scene, &["cm/a", "-n", "asked"], &["n"]).expect(3), @"
     --- stderr
-    strip: configmap asked/a: remove example.com/cleanup. Do you want to continue? (y/N): n
+    strip: configmap asked/a: remove example.com/cleanup [can leave objects behind]. Do you want to continue? (y/N): n
     error: configmap asked/a is still held: you answered no; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip --namespace=asked: this can leave objects behind
     --- exit Some(3)
@@ -99,14 +104,14 @@ fn a_no_ends_the_run() {
     let apply = ["--apply", file, "--force-up-to=strip"];
     assert_steps!(typed(&scene, &apply, &["n"]).expect(3), @"
     --- stderr
-    strip: configmap asked/a: remove example.com/cleanup. Do you want to continue? (y/N): n
+    strip: configmap asked/a: remove example.com/cleanup [can leave objects behind]. Do you want to continue? (y/N): n
     error: configmap asked/a is still held: you answered no; nothing was changed
     --- exit Some(3)
     ");
     assert_eq!(finalizers(&scene), json!(["example.com/cleanup"]));
     assert_steps!(typed(&scene, &["cm/a", "-n", "asked"], &["y"]).expect(0), @"
     --- stderr
-    strip: configmap asked/a: remove example.com/cleanup. Do you want to continue? (y/N): y
+    strip: configmap asked/a: remove example.com/cleanup [can leave objects behind]. Do you want to continue? (y/N): y
     taking step strip: configmap asked/a: remove example.com/cleanup
     configmap asked/a is deleted
     changed objects are saved in SAVED
@@ -122,9 +127,9 @@ fn a_no_after_a_yes_is_incomplete() {
     let place = ["cm/a", "-n", "asked-twice"];
     assert_steps!(typed(&scene, &place, &["y", "n"]).expect(4), @"
     --- stderr
-    strip: configmap asked-twice/a: remove example.com/one. Do you want to continue? (y/N): y
+    strip: configmap asked-twice/a: remove example.com/one [can leave objects behind]. Do you want to continue? (y/N): y
     taking step strip: configmap asked-twice/a: remove example.com/one
-    strip: configmap asked-twice/a: remove example.com/two. Do you want to continue? (y/N): n
+    strip: configmap asked-twice/a: remove example.com/two [can leave objects behind]. Do you want to continue? (y/N): n
     changed objects are saved in SAVED
       hint: 'kubectl finalize restore SAVED' restores them
     error: configmap asked-twice/a is still held
@@ -164,7 +169,7 @@ fn one_question_for_many_changes() {
     after(15);
     assert_steps!(typed(&scene, &["ns", "asked-many"], &["y"]).expect(0), @"
     --- stderr
-    strip: configmap asked-many/c00: remove example.com/cleanup; configmap asked-many/c01: remove example.com/cleanup; configmap asked-many/c02: remove example.com/cleanup; and 9 more. Do you want to continue? (y/N): y
+    strip: configmap asked-many/c00: remove example.com/cleanup; configmap asked-many/c01: remove example.com/cleanup; configmap asked-many/c02: remove example.com/cleanup; and 9 more [can leave objects behind]. Do you want to continue? (y/N): y
     taking step strip: configmap asked-many/c00: remove example.com/cleanup
     taking step strip: configmap asked-many/c01: remove example.com/cleanup
     taking step strip: configmap asked-many/c02: remove example.com/cleanup

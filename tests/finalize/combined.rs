@@ -48,7 +48,8 @@ fn three_causes_at_once() {
         possible steps:
           by hand     restore service default/nope and its pods
           neutralise  bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
-      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
+      hint: try the steps marked 'by hand' above first
+      hint: to fix all these causes in one run, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
     "#);
     // The change with less force comes first.

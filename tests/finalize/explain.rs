@@ -190,7 +190,7 @@ fn explain_to_a_program() {
     assert_run!(offline(&[&args[..2], &[&own]].concat()).expect(2), @"
     --- stderr
     error: cannot use TMP/own.yaml: it is not a list of finalizers
-      cause: line 1 column 1: expected sequence start
+      cause: line 1, column 1: expected a list
       hint: see https://github.com/kubectl-upkeep/kubectl-upkeep/tree/main/plugins/finalize/knowledge#readme
     --- exit Some(2)
     ");

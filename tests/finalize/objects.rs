@@ -52,7 +52,7 @@ fn s09_a_volume_that_a_pod_uses() {
     persistentvolume/s09 has been Terminating for TIME: 1 cause holds it
     * persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
         possible steps:
-          by hand     delete persistentvolumeclaim s09/data if you no longer need its data
+          by hand     delete persistentvolumeclaim s09/data if you no longer need its data: 'kubectl delete pvc/data -n s09'
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");

@@ -61,6 +61,7 @@ fn plan_that_is_applied_later() {
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     taking step strip: configmap plan/a: remove example.com/cleanup (dry run)
+      hint: a plan allows no force by itself: 'kubectl finalize --dry-run=client --apply=TMP/plan.json --timeout=TIME --force-up-to=strip'
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -156,22 +157,23 @@ fn plans_that_are_none() {
     assert_text!(told, @"
     --- stderr
     error: cannot read TMP/plan.json
-      cause: No such file or directory (os error 2)
+      cause: no such file or directory
     --- exit Some(1)
     --- stderr
-    error: TMP/plan.json is not a regular file
-      hint: save its content to a file, and pass that file
+    error: cannot read TMP/plan.json
+      cause: is a directory
     --- exit Some(1)
     --- stderr
-    error: TMP/plan.json is not UTF-8
-      cause: invalid utf-8 sequence of 1 bytes from index 0
+    error: cannot read TMP/plan.json
+      cause: it is not a text file in UTF-8 or UTF-16; save it as UTF-8
     --- exit Some(1)
     --- stderr
-    error: TMP/plan.json is larger than 16 MiB
+    error: cannot read TMP/plan.json
+      cause: it is larger than 16 MiB
     --- exit Some(1)
     --- stderr
     error: TMP/plan.json is not a plan of kubectl finalize
-      cause: missing field `kind` at line 1 column 2
+      cause: missing field `kind`
     --- exit Some(1)
     --- stderr
     error: this version cannot read the plan TMP/plan.json

@@ -89,6 +89,15 @@ fn the_whole_help() {
               finalize taints a node as out of service if its kubelet has stopped reporting. The taint force-deletes all
               pods of the node, in all namespaces, and detaches their volumes. finalize removes the taint afterwards
 
+          --confirm-off <NODE>
+              With --powered-off in a small cluster: name every unreachable node, after you have checked its machine
+
+          --start-controller <NAMESPACE/NAME>
+              Allow finalize to start this controller, although it then deletes what its objects manage
+
+          --delete-apiservice <NAME>
+              Allow finalize to delete this APIService if its backend is down; it is saved first
+
           --dry-run[=<none|client|server>]
               Show causes and steps, and change nothing
               
@@ -413,7 +422,7 @@ fn flags_that_do_not_belong_there() {
         &["ns", "x", "--leave-behind="],
         &["ns", "x", "--leave-behind=a.example.com,"],
         &["ns", "x", "--leave-behind=y", "--force-up-to=strip"],
-        &["ns", "x", "--powered-off"],
+        &["ns", "x", "--powered-off="],
         &["ns", "x", "--powered-off=a,"],
         &["cm", "a", "-o", "wide"],
         &["ns", "x", "--force-up-to=all"],
@@ -464,7 +473,7 @@ fn flags_that_do_not_belong_there() {
     error: --leave-behind contains an empty name: name each resource or group
     $ ns x --leave-behind=y --force-up-to=strip
     error: --leave-behind has no effect with --force-up-to=strip: it needs --force-up-to=finalize
-    $ ns x --powered-off
+    $ ns x --powered-off=
     error: --powered-off needs the names of the nodes: --powered-off=NODE[,NODE]
       hint: re-run without --powered-off to list the nodes that have stopped reporting; name only those whose machines are definitely powered off
     $ ns x --powered-off=a,

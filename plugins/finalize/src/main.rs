@@ -9,7 +9,6 @@ mod diagnose;
 mod exit;
 mod facts;
 mod gather;
-mod input;
 mod investigate;
 mod knowledge;
 mod ladder;

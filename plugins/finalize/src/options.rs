@@ -15,6 +15,12 @@ pub struct Options {
     pub even_if_alive: bool,
     /// `--powered-off`: nodes whose machines are confirmed to be powered off.
     pub powered_off: Vec<String>,
+    /// `--powered-off` without names.
+    pub powered_off_unnamed: bool,
+    /// `--confirm-off`.
+    pub confirmed_off: Vec<String>,
+    /// The given flags that allow one named step, as `--flag=value`.
+    pub consents: Vec<String>,
     /// `--leave-behind`: resources and API groups.
     pub leave_behind: Vec<String>,
     /// `--yes`.

@@ -61,6 +61,9 @@ pub struct Remedy {
     /// The right that this user lacks for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missing: Option<String>,
+    /// The flag that it needs besides force, unless the user confirms it on a terminal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub consent: Option<String>,
     /// The change that finalize makes; nothing if only a person can make it.
     #[serde(rename = "byHand", serialize_with = "by_hand")]
     pub fix: Option<Fix>,
@@ -84,6 +87,7 @@ impl Remedy {
             leaves: Vec::new(),
             stays: Vec::new(),
             missing: None,
+            consent: None,
             fix: None,
             overdue: None,
         }
@@ -118,6 +122,8 @@ pub enum Fix {
     #[serde(rename = "outOfService")]
     TaintOutOfService {
         node: String,
+        /// Empty in plans of format 1.
+        #[serde(default)]
         uid: String,
         /// When its kubelet had last renewed its Lease. If it renews the Lease again, the machine is on.
         renewed: Option<Timestamp>,
@@ -224,6 +230,18 @@ impl Fix {
                 Key::of_namespace(namespace)
             }
         }
+    }
+
+    /// Whether this step of a plan allows `offered`. Plans of format 1 have no UID of a node, and bypass a webhook for all
+    /// users, which includes a bypass for some.
+    pub fn covers(&self, offered: &Self) -> bool {
+        let mut wider = offered.clone();
+        match &mut wider {
+            Self::TaintOutOfService { uid, renewed, .. } => (*uid, *renewed) = (String::new(), None),
+            Self::BypassWebhook { object, users, .. } => (*object, *users) = (None, None),
+            _ => {}
+        }
+        self == offered || *self == wider
     }
 
     /// Whether it is undone at the end of the run.

@@ -117,7 +117,7 @@ fn r28_a_ceph_cluster_with_dependents() {
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
         possible steps:
           by hand     read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph
-          by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io pool -n rook-ceph'
+          by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io/pool -n rook-ceph'
           strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: volumes that still use Ceph can lose their data
@@ -197,7 +197,7 @@ fn r28_paused_objects() {
         hint: no workload or Lease is named testbed
         its annotation crossplane.io/paused pauses its controller
         possible steps:
-          by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com b -n r28-paused crossplane.io/paused-
+          by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com/b -n r28-paused crossplane.io/paused-
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
@@ -308,7 +308,7 @@ fn r28_in_use() {
         it is in use by gateway.gateway.networking.k8s.io r28-used/inner, gateway.gateway.networking.k8s.io r28-used/public
         possible steps:
           by hand     start the controller; if the finalizer stays: set another GatewayClass with the same spec in the Gateways that you need, and delete the others; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io inner -n r28-used'
+          by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io/inner -n r28-used'
           strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -343,7 +343,7 @@ fn r28_in_use() {
         Event from persistentvolume-controller TIME ago: ProvisioningFailed: storageclass.storage.k8s.io "none" not found
         possible steps:
           by hand     before the controller runs: to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; start the controller; if the finalizer stays: check why a VolumeSnapshot of this claim is not readyToUse; if the controller no longer exists: save the data that you still need, then remove the finalizer
-          by hand     if you need neither this object nor its data, delete it first: 'kubectl delete volumesnapshots.snapshot.storage.k8s.io broken -n r28-used'
+          by hand     if you need neither this object nor its data, delete it first: 'kubectl delete volumesnapshots.snapshot.storage.k8s.io/broken -n r28-used'
           strip       [loses data] remove this finalizer; the volume can be deleted before its snapshot is complete
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r28-used: this loses data

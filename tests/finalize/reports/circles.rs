@@ -85,7 +85,7 @@ fn r21_an_object_that_owns_itself() {
           narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
     still to be deleted by the namespace controller: SOME objects
-      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
+      hint: to fix all these causes in one run, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     // `repair` is not enough, but `narrow` is: the ownerReference and all finalizers stay.
@@ -177,7 +177,8 @@ fn r21_a_circle_across_kinds() {
       after that: configmap r21-kinds/c is deleted in the foreground and waits for configmap r21-kinds/a
       after that: order.r21-kinds.example.com r21-kinds/o is deleted in the foreground and waits for configmap r21-kinds/b
       after that: secret r21-kinds/s is deleted in the foreground and waits for configmap r21-kinds/c
-      hint: the next step is 'narrow': re-run with --force-up-to=narrow --namespace=r21-kinds to allow it
+      hint: try the steps marked 'by hand' above first
+      hint: to fix all these causes in one run, re-run with --force-up-to=strip --namespace=r21-kinds: this can leave objects behind
     --- exit Some(0)
     ");
     cluster.controller_manager().cont();

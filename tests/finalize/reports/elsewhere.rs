@@ -77,7 +77,7 @@ fn r26_an_object_of_another_namespace_in_a_version_that_is_gone() {
         blocks the deletion of namespace/r26
         possible steps:
           repair      add version v1alpha1 to relics.r26.example.com again, with storage: false
-      hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
+      hint: to fix all these causes in one run, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
     let ran = finalize(cluster, &["scan", "-o", "json"]).expect(1);

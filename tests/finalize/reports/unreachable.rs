@@ -36,7 +36,8 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
           neutralise  bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
       after that: configmap r23/a waits for an unknown controller to remove its finalizer example.com/cleanup
       after that: order.r23.example.com r23/o waits for an unknown controller to remove its finalizer example.com/cleanup
-      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
+      hint: try the steps marked 'by hand' above first
+      hint: to fix all these causes in one run, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     "#);
     assert_steps!(scene.mended(&["--force-up-to=strip"]), @"

@@ -74,7 +74,8 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
           by hand     renew the certificate of https://127.0.0.1:PORT, or correct the caBundle of the webhook
           neutralise  bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
       after that: configmap r31-up/a waits for an unknown controller to remove its finalizer example.com/cleanup
-      hint: the next step is 'neutralise': re-run with --force-up-to=neutralise --namespace=r31-up to allow it
+      hint: try the steps marked 'by hand' above first
+      hint: to fix all these causes in one run, re-run with --force-up-to=strip --namespace=r31-up: this can leave objects behind
     --- exit Some(0)
     "#);
     let ran = finalize(scene.cluster, &[&target[..], &["--force-up-to=strip"]].concat());

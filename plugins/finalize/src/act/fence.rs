@@ -16,6 +16,7 @@ use crate::{
     facts::{
         Answer, ApiFailure, Key, Query, Reply,
         annotations::{TAINTED, pointer_to},
+        answer::silent,
     },
     gather::for_news,
 };
@@ -169,7 +170,7 @@ impl Actions<'_> {
             Err(failure) => return Err(failure),
         };
         let unavailable = match answer(&Query::Ready)? {
-            Reply::Ready(all) => Some((all.iter().filter(|ready| **ready == Ready::Unknown).count(), all.len())),
+            Reply::Ready(all) => Some((node::unexplained(&silent(&all), self.confirmed_off), all.len())),
             _ => None,
         };
         let kubelet = Kubelet {

@@ -51,6 +51,8 @@ pub struct Actions<'a> {
     pub run: Identity,
     /// Nodes that this run has tainted as out of service.
     pub fences: Fences,
+    /// `--confirm-off`.
+    pub confirmed_off: &'a [String],
     /// How far the API server's clock is ahead of this machine's.
     pub skew: SignedDuration,
     /// The name of this user at the API server, once it was read.

@@ -11,6 +11,7 @@ use upkeep::{
     Error, Result,
     client::{Write, update},
     node::OUT_OF_SERVICE,
+    ui::command,
 };
 
 use super::{
@@ -146,7 +147,8 @@ impl Actions<'_> {
     pub(super) async fn untaint(&self, key: &Key) -> Reached<Option<Result<String>>> {
         let (name, annotation) = (&key.name, pointer_to(TAINTED));
         let failed = Error::failed(format!("cannot remove the out-of-service taint of node/{name}")).hint(format!(
-            "remove it before the machine starts: 'kubectl taint node {name} {OUT_OF_SERVICE}-'"
+            "remove it before the machine starts: '{}'",
+            command("kubectl taint node", [name, format!("{OUT_OF_SERVICE}-").as_str()])
         ));
         let undo = |node: &Value| {
             let ours = node.pointer(&annotation).filter(|mark| **mark == json!(self.mark()))?;

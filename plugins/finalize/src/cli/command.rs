@@ -2,7 +2,10 @@
 
 use std::path::Path;
 
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    args::{NAMESPACE, is_kind, namespace_name},
+};
 
 use super::{Cli, Switches};
 use crate::remedy::Force;
@@ -48,11 +51,17 @@ impl Cli {
             }
             ["explain", finalizer] => Ok(Command::Explain(finalizer)),
             ["scan"] => Ok(Command::Scan),
-            ["orphans", namespaces @ ..] => Ok(Command::Orphans(namespaces.to_vec())),
+            ["orphans", namespaces @ ..] => namespaces
+                .iter()
+                .map(|name| namespace_name(name))
+                .collect::<Result<_>>()
+                .map(Command::Orphans),
             ["restore", folder] => Ok(Command::Restore(folder)),
-            ["preflight", "ns" | "namespace" | "namespaces", name] => Ok(Command::Preflight(name)),
+            ["preflight", kind, name] if is_kind(NAMESPACE, kind) => namespace_name(name).map(Command::Preflight),
             ["preflight", one] => match one.split_once('/') {
-                Some(("ns" | "namespace" | "namespaces", name)) if !name.is_empty() => Ok(Command::Preflight(name)),
+                Some((kind, name)) if is_kind(NAMESPACE, kind) && !name.is_empty() => {
+                    namespace_name(name).map(Command::Preflight)
+                }
                 _ => Err(Error::usage(PREFLIGHT).hint(hint)),
             },
             ["preflight", ..] => Err(Error::usage(PREFLIGHT).hint(hint)),

@@ -14,8 +14,9 @@ use clap::{
 };
 use clap_complete::engine::ArgValueCompleter;
 use upkeep::{
-    args::{DryRun, KubeArgs, parse_duration},
+    args::{DryRun, KubeArgs, NODE, node_name, parse_duration, without_kind},
     output::Format,
+    ui::{given_flags, target_flags},
 };
 
 use self::switches::Switches;
@@ -105,9 +106,22 @@ pub struct Cli {
     ///
     /// finalize taints a node as out of service if its kubelet has stopped reporting. The taint force-deletes all pods
     /// of the node, in all namespaces, and detaches their volumes. finalize removes the taint afterwards
-    #[arg(long, value_name = "NODE", value_delimiter = ',', num_args = 0..=1, require_equals = true, default_missing_value = "",
+    #[arg(long, value_name = "NODE", value_delimiter = ',', num_args = 0..=1, require_equals = true, default_missing_value = "true",
         add = ArgValueCompleter::new(complete::powered_off))]
     pub powered_off: Vec<String>,
+
+    /// With --powered-off in a small cluster: name every unreachable node, after you have checked its machine
+    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = node_name, requires = "powered_off",
+        hide_short_help = true, add = ArgValueCompleter::new(complete::powered_off))]
+    pub confirm_off: Vec<String>,
+
+    /// Allow finalize to start this controller, although it then deletes what its objects manage
+    #[arg(long, value_name = "NAMESPACE/NAME", value_delimiter = ',', hide_short_help = true)]
+    pub start_controller: Vec<String>,
+
+    /// Allow finalize to delete this APIService if its backend is down; it is saved first
+    #[arg(long, value_name = "NAME", value_delimiter = ',', hide_short_help = true)]
+    pub delete_apiservice: Vec<String>,
 
     /// Show causes and steps, and change nothing
     ///
@@ -164,10 +178,25 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(300);
 impl Cli {
     pub fn options(&self) -> Options {
         let switches = &self.switches;
+        let nodes = self
+            .powered_off
+            .iter()
+            .filter(|word| !matches!(word.as_str(), "true" | "false"));
+        let starts = self
+            .start_controller
+            .iter()
+            .map(|name| format!("--start-controller={name}"));
+        let deletions = self
+            .delete_apiservice
+            .iter()
+            .map(|name| format!("--delete-apiservice={name}"));
         Options {
             force_up_to: self.force_up_to,
             even_if_alive: switches.even_if_alive,
-            powered_off: self.powered_off.clone(),
+            powered_off: nodes.map(|name| without_kind(NODE, name).to_owned()).collect(),
+            powered_off_unnamed: self.powered_off == ["true"],
+            confirmed_off: self.confirm_off.clone(),
+            consents: starts.chain(deletions).collect(),
             leave_behind: self.leave_behind.clone(),
             yes: switches.yes,
             clean: switches.clean,
@@ -184,20 +213,7 @@ impl Cli {
             chunk_size: self.chunk_size,
             format: self.output.unwrap_or_default(),
             namespace: self.kube.namespace.clone(),
-            repeated: self.repeated(),
+            repeated: [target_flags(), given_flags(&["knowledge", "confirm-off"])].concat(),
         }
-    }
-
-    fn repeated(&self) -> Vec<String> {
-        let mut flags: Vec<String> = self
-            .kube
-            .context
-            .iter()
-            .map(|name| format!("--context={name}"))
-            .collect();
-        for (flag, file) in [("kubeconfig", &self.kube.kubeconfig), ("knowledge", &self.knowledge)] {
-            flags.extend(file.iter().map(|file| format!("--{flag}={}", file.display())));
-        }
-        flags
     }
 }

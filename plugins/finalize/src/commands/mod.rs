@@ -1,6 +1,7 @@
 //! The commands. Each reads the cluster, decides, shows, and changes something if that is what it is for.
 
 mod orphans;
+mod powered_off;
 mod reports;
 mod restore;
 mod target;
@@ -31,11 +32,17 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     let context = Context::connect(&options, &cli.kube, ui, knowledge).await?;
     match command {
         Command::Object { kind, name } => {
-            let target = target::named(&context, kind, name)?;
+            let target = target::named(&context, kind, name).await?;
+            let options = powered_off::resolve(&context, &target).await?;
+            let context = Context {
+                options: &options,
+                ..context
+            };
             Run::new(&context, &target, None).execute().await
         }
         Command::Apply(file) => {
             let plan = target::planned(&context, file)?;
+            powered_off::refuse_for_plan(&options, &plan)?;
             Run::new(&context, &plan.target, Some(&plan)).execute().await
         }
         Command::Preflight(name) => reports::preflight(&context, name).await,

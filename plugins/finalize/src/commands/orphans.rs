@@ -69,7 +69,10 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
     for namespace in namespaces {
         let name = escape(namespace);
         match Namespace::find(context, namespace).await? {
-            Namespace::Missing => ui.data(&format!("found no orphans of namespace {name}{blind}")),
+            Namespace::Missing => ui.data(&ui.versioned(
+                format!("found no orphans of namespace {name}{blind}"),
+                format!("there are no orphans of {name}{blind}"),
+            )),
             Namespace::Exists => {
                 ui.data(&format!("namespace/{name} exists, so its objects are not orphans"));
             }
@@ -85,7 +88,10 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
         }
     }
     if namespaces.is_empty() {
-        ui.data(&format!("found no orphans{blind}"));
+        ui.data(&ui.versioned(
+            format!("found no orphans{blind}"),
+            format!("there are no orphans{blind}"),
+        ));
     }
     match left {
         Some(namespace) => Err(Error::failed(format!(

@@ -20,7 +20,7 @@ pub async fn scan(context: &Context<'_>) -> Result<Exit> {
     let exit = exit::of_findings(!found.is_empty());
     let ui = context.ui;
     if !render::as_document(ui, context.options.format, &render::scan::document(&found, exit))? {
-        ui.data(&render::scan::text(&found, facts.now, ui.out_styles()));
+        ui.data(&render::scan::text(&found, facts.now, ui));
     }
     Ok(exit)
 }
@@ -44,7 +44,7 @@ pub async fn preflight(context: &Context<'_>, name: &str) -> Result<Exit> {
     let ui = context.ui;
     let document = render::document::Document::of(&diagnosis, &target, &[], exit);
     if !render::as_document(ui, context.options.format, &document)? {
-        ui.data(&render::diagnosis::beforehand(&diagnosis, &target, ui.styles()));
+        ui.prose(&render::diagnosis::beforehand(&diagnosis, &target, ui.styles()));
     }
     Ok(exit)
 }
@@ -72,7 +72,7 @@ pub fn explain_all(options: &Options, ui: &Ui, knowledge: &Knowledge) -> Result<
     let is_asked_for = |entry: &&Entry| options.risks.is_empty() || options.risks.contains(&entry.risk);
     let entries: Vec<&Entry> = knowledge.entries().iter().filter(is_asked_for).collect();
     if !render::as_document(ui, options.format, &render::explain::document(None, &entries))? {
-        ui.data(&render::explain::all(&entries));
+        ui.data(&render::explain::all(ui, &entries));
     }
     Ok(exit::of_findings(false))
 }

@@ -2,19 +2,24 @@
 
 use std::path::Path;
 
-use upkeep::{Error, Exit, Result};
+use upkeep::{
+    Error, Exit, Result,
+    args::{is_label, is_subdomain},
+    discovery::Kind,
+    input,
+    ui::{list, rerun},
+};
 
 use crate::{
     context::Context,
-    facts::Key,
-    input,
+    facts::{Key, Query, Reply},
     ladder::{
         SYSTEM,
         plan::{self, Plan},
     },
 };
 
-pub fn named(context: &Context<'_>, kind: &str, name: &str) -> Result<Key> {
+pub async fn named(context: &Context<'_>, kind: &str, name: &str) -> Result<Key> {
     if matches!(name, "." | "..") {
         return Err(Error::usage(format!("{name:?} is not the name of an object")));
     }
@@ -28,18 +33,74 @@ pub fn named(context: &Context<'_>, kind: &str, name: &str) -> Result<Key> {
     })?;
     let namespace = context.connection.namespace.as_str();
     // It becomes a part of URL paths.
-    if found.namespaced && !namespace.chars().all(|c| c.is_ascii_alphanumeric() || c == '-') {
+    if found.namespaced && !is_label(namespace) {
         return Err(Error::usage(format!("{namespace:?} is not the name of a namespace")));
     }
     let target = Key::new(found, Some(namespace), name);
     not_of_the_system(&target)?;
+    check_absent(context, found, &target).await?;
     Ok(target)
+}
+
+/// How many namespaces are named.
+const SHOWN: usize = 3;
+
+/// "Does not exist" means success, so a mistake in the name must not look like it. The server is asked first, because
+/// aggregated APIs have their own rules for names.
+async fn check_absent(context: &Context<'_>, kind: &Kind, target: &Key) -> Result<()> {
+    let (name, reader) = (target.name.as_str(), context.reader());
+    let lacks_namespace = kind.namespaced && context.options.namespace.is_none();
+    if can_exist(target) && !lacks_namespace {
+        return Ok(());
+    }
+    // The run reports a server that does not respond.
+    let read = tokio::time::timeout(context.time_left(), reader.answer(&Query::Get(target.clone()))).await;
+    if !matches!(read, Ok(Err(failure)) if failure.is_not_found()) {
+        return Ok(());
+    }
+    if !can_exist(target) {
+        let error = Error::usage(format!("no {} can have the name {name:?}", target.singular()));
+        return Err(error.hint("name one object, and check for upper-case letters, blanks and commas"));
+    }
+    let same_name = format!("metadata.name={name}");
+    let listed = tokio::time::timeout(context.time_left(), reader.metadata(kind, None, &same_name)).await;
+    let Ok(Ok(Reply::Metadata(others))) = listed else {
+        return Ok(());
+    };
+    let stuck = others.iter().filter(|other| other.name == name && other.is_deleting());
+    let namespaces: Vec<&str> = stuck.filter_map(|other| other.namespace.as_deref()).collect();
+    if namespaces.is_empty() {
+        return Ok(());
+    }
+    let error = Error::usage(format!(
+        "{target} does not exist, but one of this name is Terminating in namespace {}",
+        list(&namespaces, SHOWN)
+    ));
+    let commands = namespaces
+        .iter()
+        .take(SHOWN)
+        .map(|namespace| rerun([format!("--namespace={namespace}").as_str()]));
+    Err(commands.fold(error, Error::hint))
+}
+
+fn can_exist(
+    Key {
+        group, plural, name, ..
+    }: &Key,
+) -> bool {
+    match (group.as_str(), plural.as_str()) {
+        ("", "namespaces" | "services") => is_label(name),
+        ("rbac.authorization.k8s.io" | "certificates.k8s.io" | "apiregistration.k8s.io" | "policy", _)
+        | (_, "events" | "ipaddresses" | "csidrivers" | "leasecandidates") => name.trim() == name,
+        _ => is_subdomain(name),
+    }
 }
 
 pub fn planned(context: &Context<'_>, file: &Path) -> Result<Plan> {
     let name = file.display();
     let text = input::read(file, Exit::Failed)?;
-    let plan: Plan = serde_json::from_str(&text)
+    let plan: Plan = input::json(&text)
+        .and_then(input::typed)
         .map_err(|e| Error::failed(format!("{name} is not a plan of kubectl finalize")).caused_by(e))?;
     if plan.kind != plan::KIND || plan.version != 1 {
         return Err(Error::failed(format!("this version cannot read the plan {name}"))

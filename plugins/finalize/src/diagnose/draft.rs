@@ -136,6 +136,7 @@ impl Draft {
     /// Causes that wait for no other come first, and of those the ones that hold most.
     pub fn finish(self, state: State) -> Diagnosis {
         let mut causes: Vec<Cause> = self.causes.into_values().collect();
+        share_consent(&mut causes);
         causes.sort_by_key(|cause| (!cause.behind.is_empty(), Reverse(cause.holds.len())));
         Diagnosis {
             state,
@@ -178,5 +179,19 @@ fn widen(known: &mut Vec<Remedy>, new: Remedy) {
         Some((ours, _)) if covers(&ours, users) => {}
         Some((ours, remedy)) if covers(users, &ours) => *remedy = new,
         _ => known.push(new),
+    }
+}
+
+/// A controller that is started for one object also acts on the others, so no cause offers that without the consent.
+fn share_consent(causes: &mut [Cause]) {
+    let guarded = causes
+        .iter()
+        .flat_map(|cause| &cause.remedies)
+        .filter(|remedy| remedy.consent.is_some());
+    let guarded: BTreeMap<Option<Fix>, Remedy> = guarded.map(|remedy| (remedy.fix.clone(), remedy.clone())).collect();
+    for remedy in causes.iter_mut().flat_map(|cause| &mut cause.remedies) {
+        if let Some(same) = guarded.get(&remedy.fix).filter(|_| remedy.consent.is_none()) {
+            remedy.clone_from(same);
+        }
     }
 }

@@ -121,6 +121,15 @@ impl Diagnosis {
             .any(|cause| cause.key.id == rules::CONTROLLER_REFUSED)
     }
 
+    /// The flags that single steps need.
+    pub fn consents(&self) -> Vec<String> {
+        self.causes
+            .iter()
+            .flat_map(|cause| &cause.remedies)
+            .filter_map(|remedy| remedy.consent.clone())
+            .collect()
+    }
+
     /// Causes that wait for no other.
     pub fn roots(&self) -> impl Iterator<Item = &Cause> {
         self.causes.iter().filter(|cause| cause.behind.is_empty())

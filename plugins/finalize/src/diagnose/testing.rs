@@ -185,7 +185,12 @@ impl Cluster {
             }
             Query::Ready => {
                 let nodes: Vec<Node> = self.list("nodes", None);
-                Ok(Reply::Ready(nodes.iter().map(|node| Ready::of_node(node).0).collect()))
+                Ok(Reply::Ready(
+                    nodes
+                        .iter()
+                        .map(|node| (node.metadata.name.clone().unwrap_or_default(), Ready::of_node(node).0))
+                        .collect(),
+                ))
             }
             Query::Workloads => {
                 let workloads = ["deployments", "statefulsets", "daemonsets"]

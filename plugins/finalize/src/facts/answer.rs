@@ -23,7 +23,7 @@ pub enum Reply {
     Metadata(Vec<Object>),
     Pods(Vec<Pod>),
     /// The Ready conditions of all nodes.
-    Ready(Vec<Ready>),
+    Ready(Vec<(String, Ready)>),
     Workloads(Vec<Workload>),
     Definitions(Vec<Definition>),
     /// The right exists, or the dry run succeeded.
@@ -68,6 +68,15 @@ impl ApiFailure {
     pub fn is_denial(&self) -> bool {
         self.refusal().is_denial()
     }
+}
+
+/// The nodes of [`Reply::Ready`] that have stopped reporting.
+pub fn silent(nodes: &[(String, Ready)]) -> Vec<&str> {
+    nodes
+        .iter()
+        .filter(|(_, ready)| *ready == Ready::Unknown)
+        .map(|(name, _)| name.as_str())
+        .collect()
 }
 
 #[cfg(test)]

@@ -43,6 +43,8 @@ pub struct Facts {
     pub leave_behind: Vec<String>,
     /// `--powered-off`.
     pub powered_off: Vec<String>,
+    /// `--confirm-off`.
+    pub confirmed_off: Vec<String>,
     /// Objects that this run has tried to change, and what the server said instead.
     pub refused: BTreeMap<Key, ApiFailure>,
     /// Webhooks that this run bypasses: the configuration, and the name of the webhook.

@@ -83,7 +83,7 @@ impl<'a> ApiReader<'a> {
             Query::PodsOn(node) => self.pods(None, &format!("spec.nodeName={node}")).await,
             Query::Ready => {
                 let nodes = self.kind("", "nodes", None)?;
-                let ready = |node: Node| Ready::of_node(&node).0;
+                let ready = |node: Node| (node.metadata.name.clone().unwrap_or_default(), Ready::of_node(&node).0);
                 let found = self.list(Requests::list, &nodes, None, "", ready);
                 found.await.map(Reply::Ready)
             }
@@ -165,7 +165,7 @@ impl<'a> ApiReader<'a> {
         found.await.map(Reply::All)
     }
 
-    async fn metadata(&self, kind: &Kind, namespace: Option<&str>, fields: &str) -> Answer {
+    pub async fn metadata(&self, kind: &Kind, namespace: Option<&str>, fields: &str) -> Answer {
         let found = self.list(Requests::list_metadata, kind, namespace, fields, identity::<Object>);
         found.await.map(Reply::Metadata)
     }

@@ -3,10 +3,9 @@
 use std::path::Path;
 
 use serde::Deserialize;
-use upkeep::{Error, Exit, Result};
+use upkeep::{Error, Exit, Result, input, ui::command};
 
 use super::Entry;
-use crate::input;
 
 /// The name of a file of `knowledge/`, and the JSON that `build.rs` made of it.
 macro_rules! converted {
@@ -45,7 +44,7 @@ pub(super) fn file(path: &Path) -> Result<Vec<Entry>> {
     let name = path.display().to_string();
     if others_may_write(path) {
         let error = Error::usage(format!("cannot use {name}: every user of this machine can write it"));
-        return Err(error.hint(format!("chmod o-w {name}")));
+        return Err(error.hint(command("chmod o-w", [name.as_str()])));
     }
     let text = input::read(path, Exit::Usage)?;
     let mut entries = list(&name, &text)?;
@@ -57,7 +56,9 @@ pub(super) fn file(path: &Path) -> Result<Vec<Entry>> {
 #[cfg(unix)]
 fn others_may_write(path: &Path) -> bool {
     let mode = |file: std::fs::Metadata| std::os::unix::fs::MetadataExt::mode(&file);
-    std::fs::metadata(path).is_ok_and(|file| file.is_file() && mode(file) & 0o002 != 0)
+    std::fs::metadata(path).is_ok_and(|file| {
+        (file.is_file() || std::os::unix::fs::FileTypeExt::is_fifo(&file.file_type())) && mode(file) & 0o002 != 0
+    })
 }
 
 /// Windows has no such mode.
@@ -72,17 +73,14 @@ fn list(name: &str, text: &str) -> Result<Vec<Entry>> {
     struct Explanation {
         entries: Vec<Entry>,
     }
-    let read = serde_yaml::from_str::<Vec<Entry>>(text);
-    read.or_else(|error| match serde_yaml::from_str::<Explanation>(text) {
-        Ok(explanation) => Ok(explanation.entries),
+    let read = input::documents::<Vec<Entry>>(text).map(|lists| lists.concat());
+    read.or_else(|error| match input::documents::<Explanation>(text) {
+        Ok(all) => Ok(all.into_iter().flat_map(|explanation| explanation.entries).collect()),
         Err(_) => Err(error),
     })
-    .map_err(|error| {
-        // The other lines quote the file.
-        let error = error.to_string();
-        let first = error.lines().next().unwrap_or_default();
+    .map_err(|why| {
         Error::usage(format!("cannot use {name}: it is not a list of finalizers"))
-            .caused_by(first.trim_start_matches("error: "))
+            .caused_by(why)
             .hint("see https://github.com/kubectl-upkeep/kubectl-upkeep/tree/main/plugins/finalize/knowledge#readme")
     })
 }

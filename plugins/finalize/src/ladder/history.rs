@@ -118,6 +118,7 @@ mod tests {
             via_status: false,
         };
         let step = Step {
+            consent: None,
             cause: String::new(),
             force: Force::Strip,
             text: String::new(),

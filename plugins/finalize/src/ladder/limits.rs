@@ -18,6 +18,8 @@ pub struct Limits {
     pub powered_off: Vec<String>,
     /// Resources and groups that a namespace may leave behind.
     pub leave_behind: Vec<String>,
+    /// Flags that allow one named step.
+    pub consents: Vec<String>,
     /// Only these, if there is a plan.
     pub planned: Option<Vec<Fix>>,
 }
@@ -43,7 +45,11 @@ impl Limits {
         };
         remedy.force <= self.force
             && is_confirmed
-            && self.planned.as_ref().is_none_or(|planned| planned.contains(fix))
+            && self
+                .planned
+                .as_ref()
+                .is_none_or(|planned| planned.iter().any(|step| step.covers(fix)))
+            && remedy.consent.as_ref().is_none_or(|flag| self.consents.contains(flag))
             && (!may_be_alive || is_gentle || self.even_if_alive)
     }
 

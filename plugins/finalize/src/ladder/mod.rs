@@ -30,6 +30,8 @@ pub struct Step {
     pub force: Force,
     pub text: String,
     pub risk: Option<Risk>,
+    /// The flag that allows it without a question.
+    pub consent: Option<String>,
     /// What it leaves outside of the cluster.
     pub leaves: Vec<String>,
     pub fix: Fix,
@@ -43,8 +45,22 @@ impl Step {
             force: remedy.force,
             text: remedy.text.clone(),
             risk: remedy.risk,
+            consent: remedy.consent.clone(),
             leaves: remedy.leaves.clone(),
             fix: remedy.fix.clone()?,
+        })
+    }
+
+    /// What a question says about its risk.
+    pub fn warning(&self) -> &'static str {
+        self.risk.and_then(Risk::warning).unwrap_or(match self.fix {
+            Fix::ScaleUp { .. } => "the controller resumes all its work",
+            Fix::Evict { .. } | Fix::TaintOutOfService { .. } => "stops pods",
+            Fix::BypassWebhook { .. } | Fix::BypassConversion { .. } => "requests pass without the webhook",
+            Fix::ServeVersion { .. } => "clients can use this version again",
+            Fix::DeleteAgain { .. } | Fix::DeleteInVersion { .. } | Fix::AbandonContent { .. } => "deletes the object",
+            Fix::UnblockOwner { .. } => "the owner is deleted before its dependent",
+            Fix::RemoveFinalizer { .. } | Fix::RemoveNamespaceFinalizer { .. } => "a record can be wrong afterwards",
         })
     }
 

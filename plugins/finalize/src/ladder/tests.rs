@@ -69,6 +69,7 @@ fn limits(force: Force) -> Limits {
         force,
         even_if_alive: false,
         powered_off: Vec::new(),
+        consents: Vec::new(),
         leave_behind: Vec::new(),
         planned: None,
     }

@@ -54,6 +54,14 @@ pub fn absent(target: &Key, styles: &Styles) -> String {
     format!("{} does not exist: nothing to do", name(target, styles))
 }
 
+/// `existed`: when the run began.
+pub fn gone_in_version_1(target: &Key, existed: bool, styles: &Styles) -> String {
+    match existed {
+        true => format!("{} is gone", name(target, styles)),
+        false => format!("there is no {}: nothing to do", name(target, styles)),
+    }
+}
+
 fn name(target: &Key, styles: &Styles) -> String {
     styles.bold(&escape(&target.to_string()))
 }

@@ -30,6 +30,9 @@ pub struct Document<'a> {
     #[serde(rename = "inProgress")]
     progressing: Vec<Progressing<'a>>,
     not_started: usize,
+    /// The same two, with their keys of version 1.
+    in_time: Vec<Progressing<'a>>,
+    untouched: usize,
     findings: &'a [Finding],
     /// `none`, `client`, `server`.
     dry_run: &'static str,
@@ -75,7 +78,10 @@ impl<'a> Document<'a> {
             State::Terminating(seconds) => ("terminating", Some(*seconds)),
             State::Unreadable(_) | State::Unknown => ("unknown", None),
         };
-        let progressing = diagnosis.progressing.iter();
+        let progressing = diagnosis
+            .progressing
+            .iter()
+            .map(|(object, why)| Progressing { object, why });
         Document {
             kind: "Finalize",
             version: 2,
@@ -83,7 +89,9 @@ impl<'a> Document<'a> {
             state,
             terminating_for,
             causes: &diagnosis.causes,
-            progressing: progressing.map(|(object, why)| Progressing { object, why }).collect(),
+            progressing: progressing.clone().collect(),
+            in_time: progressing.collect(),
+            untouched: diagnosis.not_started.count,
             not_started: diagnosis.not_started.count,
             findings: &diagnosis.notes,
             dry_run: "none",

@@ -1,10 +1,7 @@
 //! `explain`: the entries of one finalizer, or a table of all finalizers.
 
 use serde::Serialize;
-use upkeep::{
-    output::table,
-    ui::{Styles, escape},
-};
+use upkeep::ui::{Styles, Ui, escape};
 
 use crate::knowledge::{Basis, Checked, Entry, Field, Part};
 
@@ -29,7 +26,7 @@ pub fn document<'a>(finalizer: Option<&'a str>, entries: &'a [&'a Entry]) -> Doc
 }
 
 /// One row for each name, in alphabetical order.
-pub fn all(entries: &[&Entry]) -> String {
+pub fn all(ui: &Ui, entries: &[&Entry]) -> String {
     let mut rows = Vec::new();
     for entry in entries {
         let kinds = on(entry);
@@ -39,7 +36,7 @@ pub fn all(entries: &[&Entry]) -> String {
         }
     }
     rows.sort();
-    table(&["FINALIZER", "KINDS", "REMOVED BY", "RISK", "IF STRIPPED"], rows)
+    ui.table(&["FINALIZER", "KINDS", "REMOVED BY", "RISK", "IF STRIPPED"], rows)
 }
 
 pub fn text(finalizer: &str, entries: &[&Entry], styles: &Styles) -> String {

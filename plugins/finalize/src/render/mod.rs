@@ -4,11 +4,13 @@ mod cause;
 pub mod diagnosis;
 pub mod document;
 pub mod explain;
+pub mod news;
 pub mod orphans;
 #[cfg(test)]
 mod page;
 pub mod restore;
 pub mod scan;
+mod version_1;
 
 pub use self::cause::names;
 
@@ -22,7 +24,10 @@ use upkeep::{
 /// Prints the document if `-o json|yaml` asks for one, and says whether it did.
 pub fn as_document(ui: &Ui, format: Format, document: &impl Serialize) -> Result<bool> {
     if format.is_document() {
-        ui.document(&output::document(format, document)?);
+        ui.document(&match ui.is_version_1() {
+            true => output::document(format, &version_1::document(serde_json::json!(document)))?,
+            false => output::document(format, document)?,
+        });
     }
     Ok(format.is_document())
 }

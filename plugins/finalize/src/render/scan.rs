@@ -4,9 +4,8 @@ use k8s_openapi::jiff::Timestamp;
 use serde::Serialize;
 use upkeep::{
     Exit,
-    output::table,
     report::Finding,
-    ui::{Styles, escape, list, plural},
+    ui::{Ui, escape, list, plural},
 };
 
 use crate::{
@@ -40,7 +39,8 @@ pub fn document(scan: &Scan, exit: Exit) -> Document<'_> {
     }
 }
 
-pub fn text(scan: &Scan, now: Timestamp, styles: &Styles) -> String {
+pub fn text(scan: &Scan, now: Timestamp, ui: &Ui) -> String {
+    let styles = ui.out_styles();
     if scan.is_empty() {
         return "nothing is stuck".to_owned();
     }
@@ -55,7 +55,7 @@ pub fn text(scan: &Scan, now: Timestamp, styles: &Styles) -> String {
             ]
         });
         let headers = ["NAMESPACE", "OBJECT", "STUCK FOR", "FINALIZERS"];
-        lines.push(table(&headers, rows.collect()));
+        lines.push(ui.table(&headers, rows.collect()));
     }
     if scan.stuck.len() > ROWS {
         lines.push(format!("... and {}", plural(scan.stuck.len() - ROWS, "more object")));

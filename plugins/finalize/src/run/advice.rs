@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use k8s_openapi::jiff::Timestamp;
-use upkeep::Error;
+use upkeep::{Error, ui::rerun};
 
 use super::{Run, flags};
 use crate::{
-    diagnose::{ASK_TO_CHANGE, ASK_TO_READ, Diagnosis, Liveness},
+    diagnose::{ASK_TO_CHANGE, ASK_TO_READ, Cause, Diagnosis, Liveness},
     knowledge::Risk,
     ladder::{Attempt, Limits, Outcome, open},
     remedy::{Fix, Force, Remedy},
@@ -21,9 +21,19 @@ impl Run<'_> {
         let attempts = attempts.iter().filter(|attempt| attempt.outcome != Outcome::Declined);
         let attempts: Vec<Attempt> = attempts.cloned().collect();
         let now = Timestamp::now();
-        let least_force = |limits: Limits| {
-            let steps = open(diagnosis, &attempts, &limits, now);
+        let least_force = |mut limits: Limits| {
+            let all = Limits {
+                consents: diagnosis.consents(),
+                ..limits.clone()
+            };
+            let steps = open(diagnosis, &attempts, &all, now);
             let force = steps.iter().map(|step| step.force).min()?;
+            let needed = steps
+                .iter()
+                .filter(|step| step.force == force)
+                .filter_map(|step| step.consent.clone());
+            let needed: BTreeSet<String> = needed.filter(|flag| !limits.consents.contains(flag)).collect();
+            limits.consents.extend(needed);
             let risk = steps
                 .iter()
                 .filter(|step| step.force == force)
@@ -45,6 +55,31 @@ impl Run<'_> {
                 false => error.hint("re-run with a longer --timeout"),
             };
         }
+        let (all, lost) = to_finish(
+            diagnosis,
+            &attempts,
+            Limits {
+                force,
+                ..limits.clone()
+            },
+            now,
+        );
+        if !limits.even_if_alive
+            && self.plan.is_none()
+            && all
+                != (Limits {
+                    force,
+                    ..limits.clone()
+                })
+        {
+            let flags = flags::force(Some(all.force), &all).into_iter();
+            let flags = flags::line(flags.chain(flags::place(self.context.options, true)));
+            let hint = format!("to fix all these causes in one run, re-run with {flags}");
+            return match lost.max(risk).and_then(Risk::warning) {
+                Some(warning) => by_hand_first(error, diagnosis).hint(format!("{hint}: this {warning}")),
+                None => error.hint(hint),
+            };
+        }
         let flags = flags::force(Some(force), &limits);
         if limits.even_if_alive && !mine.even_if_alive {
             // What cannot be read may be alive. That is found out before any force against it.
@@ -55,6 +90,13 @@ impl Run<'_> {
                 false => last_resort(error, diagnosis, &flags::line(flags)),
             };
         }
+        let error = match self.plan {
+            Some(_) => error.hint(format!(
+                "a plan allows no force by itself: '{}'",
+                rerun(flags.iter().map(String::as_str))
+            )),
+            None => error,
+        };
         let flags = flags::line(flags.into_iter().chain(flags::place(self.context.options, true)));
         match risk.and_then(Risk::warning) {
             Some(warning) => {
@@ -137,4 +179,44 @@ fn with_more(mine: &Limits, diagnosis: &Diagnosis) -> Vec<Limits> {
     }));
     more.extend(unlisted.map(|leave_behind| Limits { leave_behind, ..force }));
     more
+}
+
+/// Widens the limits by the gentlest step of each cause, also of those that wait for others, and returns the greatest
+/// risk. Force against a controller that may be alive is never part of it.
+fn to_finish(
+    diagnosis: &Diagnosis,
+    attempts: &[Attempt],
+    mut limits: Limits,
+    now: Timestamp,
+) -> (Limits, Option<Risk>) {
+    let mut risk: Option<Risk> = None;
+    for cause in diagnosis.causes.iter().filter(|cause| !cause.takes_time()) {
+        let alone = Diagnosis {
+            causes: vec![Cause {
+                behind: Vec::new(),
+                ..cause.clone()
+            }],
+            ..Diagnosis::gone()
+        };
+        let mut wider = with_more(&limits, &alone)
+            .into_iter()
+            .filter(|wider| !wider.even_if_alive);
+        let gentlest = wider.find_map(|wider| {
+            let all = Limits {
+                consents: alone.consents(),
+                ..wider.clone()
+            };
+            Some((open(&alone, attempts, &all, now).into_iter().next()?, wider))
+        });
+        let Some((step, wider)) = gentlest else { continue };
+        limits = Limits {
+            force: limits.force.max(step.force),
+            ..wider
+        };
+        limits
+            .consents
+            .extend(step.consent.filter(|flag| !limits.consents.contains(flag)));
+        risk = risk.max(step.risk);
+    }
+    (limits, risk)
 }

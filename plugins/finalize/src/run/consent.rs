@@ -6,7 +6,7 @@ use upkeep::args::DryRun;
 use crate::{
     diagnose::Diagnosis,
     exit::End,
-    ladder::{Attempt, Limits, Next, Step, first, next, open, plan::Plan},
+    ladder::{Attempt, Limits, Next, Outcome, Step, first, next, open, plan::Plan},
     options::Options,
     remedy::Force,
 };
@@ -55,14 +55,53 @@ impl Consent<'_> {
             even_if_alive: self.options.even_if_alive,
             powered_off: self.options.powered_off.clone(),
             leave_behind: self.options.leave_behind.clone(),
+            consents: self.options.consents.clone(),
             planned,
         }
+    }
+
+    /// What a question may be about.
+    fn askable(&self, diagnosis: &Diagnosis) -> Limits {
+        let force = if self.is_explicit() {
+            self.force()
+        } else {
+            Force::Finalize
+        };
+        Limits {
+            consents: diagnosis.consents(),
+            ..self.limits(force)
+        }
+    }
+
+    /// Whether each cause of these declined steps has another one. If not, no other change can delete the target.
+    pub fn has_alternative(
+        &self,
+        declined: &[Step],
+        diagnosis: &Diagnosis,
+        attempts: &[Attempt],
+        now: Timestamp,
+    ) -> bool {
+        let others = open(diagnosis, attempts, &self.askable(diagnosis), now);
+        declined
+            .iter()
+            .all(|step| others.iter().any(|other| other.cause == step.cause))
     }
 
     /// `can_ask`: there is a terminal.
     pub fn decide(&self, can_ask: bool, diagnosis: &Diagnosis, attempts: &[Attempt], now: Timestamp) -> Decision {
         let is_read_only = self.options.is_read_only();
-        match next(diagnosis, attempts, &self.limits(self.force()), now) {
+        let limits = match can_ask && self.is_explicit() && !self.options.yes {
+            true => self.askable(diagnosis),
+            false => self.limits(self.force()),
+        };
+        // After a no, the user expects a question before anything else.
+        let has_declined = attempts.iter().any(|attempt| attempt.outcome == Outcome::Declined);
+        let lacks_flag = |step: &Step| {
+            step.consent
+                .as_ref()
+                .is_some_and(|flag| !self.options.consents.contains(flag))
+        };
+        match next(diagnosis, attempts, &limits, now) {
             Next::Gone => Decision::End(End::Gone),
             _ if self.options.watch => Decision::Wait,
             Next::NotDeleted if is_read_only && !self.is_explicit() => Decision::End(End::Explained),
@@ -71,6 +110,9 @@ impl Consent<'_> {
             _ if is_read_only => self.dry_run(diagnosis, attempts, now),
             Next::Apply(steps) if self.confirms_each() && can_ask => Decision::Confirm(with_same_risk(steps)),
             Next::Apply(_) if self.confirms_each() => Decision::End(End::Refused),
+            Next::Apply(steps) if has_declined || steps.iter().any(lacks_flag) => {
+                Decision::Confirm(with_same_risk(steps))
+            }
             Next::Apply(steps) => Decision::Apply(steps),
             other => {
                 let is_stuck = other == Next::Stuck;
@@ -121,7 +163,7 @@ impl Consent<'_> {
         if self.is_explicit() {
             return None;
         }
-        let steps = match next(diagnosis, attempts, &self.limits(Force::Finalize), now) {
+        let steps = match next(diagnosis, attempts, &self.askable(diagnosis), now) {
             Next::Apply(steps) => steps,
             Next::Wait => return Some(Decision::Wait),
             _ => return None,
@@ -136,7 +178,8 @@ impl Consent<'_> {
 
 /// One answer is for one kind of loss.
 fn with_same_risk(mut steps: Vec<Step>) -> Vec<Step> {
-    let risk = steps.first().and_then(|step| step.risk);
-    steps.retain(|step| step.risk == risk);
+    let loss = |step: &Step| (step.warning(), step.consent.clone());
+    let first = steps.first().map(loss);
+    steps.retain(|step| Some(loss(step)) == first);
     steps
 }

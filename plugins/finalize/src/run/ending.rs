@@ -6,7 +6,7 @@ use upkeep::{
     Error, Exit, Result,
     report::Severity,
     signals::Signals,
-    ui::{command, escape, human_duration},
+    ui::{command, escape, human_duration, rerun},
 };
 
 use super::{Ended, Run};
@@ -66,7 +66,10 @@ impl Run<'_> {
         };
         let Some(results) = results else {
             ui.warning("cannot check whether an interrupted run left a webhook, a conversion or a node changed");
-            ui.hint("'kubectl finalize scan' lists such objects; re-run the same command to restore them");
+            ui.hint(&format!(
+                "'{}' lists such objects; re-run the same command to restore them",
+                command("kubectl finalize scan", [])
+            ));
             return Undone::default();
         };
         for result in &results {
@@ -165,7 +168,9 @@ impl Run<'_> {
         let mut refusals = diagnosis.notes.iter().filter(|note| note.severity == Severity::Refusal);
         let Some(first) = refusals.next() else {
             let text = format!("the changes of the plan need a confirmation{unchanged}");
-            return Error::refused(text).hint("add --yes to confirm without a terminal");
+            return Error::refused(text)
+                .hint("add --yes to confirm without a terminal")
+                .hint(rerun(["--yes"]));
         };
         let error = Error::refused(format!("{}{unchanged}", first.evidence));
         let error = error.hint(first.hint.clone().unwrap_or_default());

@@ -14,6 +14,7 @@ pub fn force(force: Option<Force>, limits: &Limits) -> Vec<String> {
     ] {
         flags.extend((!names.is_empty()).then(|| format!("--{flag}={}", names.join(","))));
     }
+    flags.extend(limits.consents.clone());
     flags.extend(limits.even_if_alive.then(|| "--even-if-alive".to_owned()));
     flags
 }
@@ -40,12 +41,14 @@ mod tests {
 
     #[test]
     fn what_was_given_is_given_again() {
-        let words = "kubectl-finalize cm/a -n shop --context=prod --powered-off=n1 --even-if-alive --knowledge";
-        let options = Cli::parse_from(words.split(' ').chain(["/tmp/p 3;id"])).options();
+        let words = "kubectl-finalize cm/a -n shop --powered-off=n1 --even-if-alive";
+        let mut options = Cli::parse_from(words.split(' ')).options();
+        options.repeated = vec!["--context=prod".into(), "--knowledge=/tmp/p 3;id".into()];
         let limits = Limits {
             force: Force::Wait,
             even_if_alive: options.even_if_alive,
             powered_off: options.powered_off.clone(),
+            consents: Vec::new(),
             leave_behind: vec!["a.example.com".into(), "b.example.com".into()],
             planned: None,
         };

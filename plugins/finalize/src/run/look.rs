@@ -116,6 +116,7 @@ impl Run<'_> {
         let facts = Facts {
             refused: history.refused().clone(),
             powered_off: context.options.powered_off.clone(),
+            confirmed_off: context.options.confirmed_off.clone(),
             bypassed: history.bypassed(),
             release: context.release,
             leave_behind: context.options.leave_behind.clone(),

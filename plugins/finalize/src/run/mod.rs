@@ -103,6 +103,7 @@ impl<'a> Run<'a> {
             target: self.target.id(),
             run: Identity::current(),
             fences: Fences::default(),
+            confirmed_off: &self.context.options.confirmed_off,
             skew: self.context.skew,
             user: OnceLock::new(),
         })
@@ -264,7 +265,13 @@ impl<'a> Run<'a> {
                     return Err(answer.err().unwrap_or(End::TimedOut).into());
                 };
                 if !is_confirmed {
-                    history.declined(chosen, Timestamp::now());
+                    history.declined(chosen.clone(), Timestamp::now());
+                    if self
+                        .consent()
+                        .has_alternative(&chosen, diagnosis, history.attempts(), Timestamp::now())
+                    {
+                        return Ok(());
+                    }
                     let changed = has_changed(actions, history.attempts());
                     return Err(End::Declined { changed }.into());
                 }

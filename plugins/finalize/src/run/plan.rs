@@ -4,12 +4,17 @@ use std::{io::ErrorKind, path::Path};
 
 use upkeep::{
     Error, Result,
-    backup::write_new,
+    backup::{read_file, write_new},
+    input,
     ui::{escape, plural},
 };
 
 use super::{Run, flags};
-use crate::{diagnose::Diagnosis, facts::Facts, ladder::plan::plan};
+use crate::{
+    diagnose::Diagnosis,
+    facts::Facts,
+    ladder::plan::{KIND, plan},
+};
 
 impl Run<'_> {
     /// A plan is for the object that it was written for.
@@ -30,8 +35,15 @@ impl Run<'_> {
         let plan = plan(diagnosis, self.target, uid, &limits, facts.now);
         let failed = |e: &dyn std::fmt::Display| Error::failed(format!("cannot write {}", file.display())).caused_by(e);
         let text = serde_json::to_string_pretty(&plan).map_err(|e| failed(&e))?;
-        // Never over an existing file, nor through a link of another user.
-        write_new(file, &(text + "\n")).map_err(|e| match e.kind() {
+        let is_stdout = ["-", "/dev/stdout", "/dev/fd/1"].map(Path::new).contains(&file);
+        let written = match is_stdout {
+            true => {
+                ui.document(&text);
+                Ok(())
+            }
+            false => write(file, &(text + "\n")),
+        };
+        written.map_err(|e| match e.kind() {
             ErrorKind::AlreadyExists => failed(&e).hint("name a file that does not exist yet"),
             _ => failed(&e),
         })?;
@@ -41,7 +53,14 @@ impl Run<'_> {
             ui.warning(&escape(&text));
             return Ok(());
         }
-        let apply = format!("--apply={name}");
+        let apply = format!(
+            "--apply={}",
+            if is_stdout || input::is_pipe(file) {
+                "FILE"
+            } else {
+                &name
+            }
+        );
         let flags = [apply].into_iter().chain(flags::force(options.force_up_to, &limits));
         let line = flags::line(flags.chain(flags::place(options, false)));
         let steps = plural(plan.steps.len(), "step");
@@ -51,4 +70,18 @@ impl Run<'_> {
         ));
         Ok(())
     }
+}
+
+/// Replaces only a plan that no other user can write, and follows no link except to a pipe of the shell.
+fn write(file: &Path, text: &str) -> std::io::Result<()> {
+    if file.starts_with("/dev/fd") {
+        return std::fs::write(file, text);
+    }
+    let is_plan = |old: String| input::json(&old).is_ok_and(|old| old["kind"] == KIND);
+    if !(file.symlink_metadata().is_ok_and(|old| old.is_file()) && read_file(file).is_ok_and(is_plan)) {
+        return write_new(file, text);
+    }
+    let new = file.with_extension(format!("{}.new", std::process::id()));
+    write_new(&new, text)?;
+    std::fs::rename(new, file)
 }

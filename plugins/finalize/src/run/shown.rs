@@ -11,7 +11,7 @@ use crate::{
     gather::for_news,
     ladder::Attempt,
     remedy::Force,
-    render,
+    render::{self, news::Printed},
 };
 
 /// How often the time on the terminal is updated.
@@ -21,7 +21,9 @@ const SECOND: Duration = Duration::from_secs(1);
 #[derive(Default)]
 pub struct Shown {
     text: Option<String>,
-    /// Whether all of it was, and not only its first line.
+    /// The causes and notes as they were printed last.
+    printed: Printed,
+    /// Whether all its causes were printed, now or earlier.
     is_whole: bool,
     causes: BTreeSet<CauseKey>,
 }
@@ -31,7 +33,9 @@ impl Shown {
     pub fn print(&mut self, run: &Run<'_>, diagnosis: &Diagnosis, attempts: &[Attempt]) -> bool {
         let ui = run.context.ui;
         let is_gone = diagnosis.state == State::Gone;
-        let text = if is_gone && self.text.is_none() {
+        let text = if is_gone && ui.is_version_1() {
+            render::diagnosis::gone_in_version_1(run.target, self.text.is_some(), ui.styles())
+        } else if is_gone && self.text.is_none() {
             render::diagnosis::absent(run.target, ui.styles())
         } else {
             let has_acted = attempts.iter().any(Attempt::is_done);
@@ -49,10 +53,10 @@ impl Shown {
             // Many finalizers are removed one after the other. The rest is not repeated each time.
             let only_fewer = has_removed && !keys.is_empty() && keys.is_subset(&self.causes);
             let part = match only_fewer {
-                true => text.lines().next().unwrap_or_default(),
-                false => &text,
+                true => text.lines().next().unwrap_or_default().to_owned(),
+                false => self.printed.news(&text),
             };
-            ui.paragraph(part);
+            ui.paragraph(&part);
             self.is_whole = !only_fewer;
             self.causes.extend(keys);
         }
@@ -60,10 +64,10 @@ impl Shown {
         true
     }
 
-    /// What holds the target at the end, on stdout. A terminal that has just shown it does not show it again.
+    /// What holds the target at the end, on stdout. Who also reads stderr has seen it already.
     pub fn last_state(&self, run: &Run<'_>, diagnosis: &Diagnosis, attempts: &[Attempt]) {
         let ui = run.context.ui;
-        let is_there = self.is_whole && ui.is_stdout_tty() && ui.can_redraw();
+        let is_there = self.is_whole && ui.is_one_stream();
         if matches!(diagnosis.state, State::Terminating(_)) && !is_there {
             let has_acted = attempts.iter().any(Attempt::is_done);
             let text = render::diagnosis::text(diagnosis, run.target, has_acted, ui.out_styles());

@@ -57,7 +57,8 @@ fn question(steps: &[Step]) -> String {
         0 => String::new(),
         more => format!("; and {more} more"),
     };
-    format!("{force}: {titles}{more}. Do you want to continue?")
+    let risk = steps.first().map(Step::warning).unwrap_or_default();
+    format!("{force}: {titles}{more} [{risk}]. Do you want to continue?")
 }
 
 type Tried = (Step, Result<Original, ActionError>);

@@ -8,6 +8,7 @@ use serde::Serialize;
 use upkeep::{
     discovery::Kind,
     report::{Finding, ObjRef},
+    ui::command,
 };
 
 use crate::{
@@ -86,8 +87,8 @@ fn unlisted(kind: &Kind, failure: &ApiFailure) -> Finding {
              deleted: {message}"
         );
         let hint = format!(
-            "add version {version} to the definition again, with storage: false; 'kubectl finalize ns NAME \
-             --force-up-to=repair' does that for a stuck namespace"
+            "add version {version} to the definition again, with storage: false; '{}' does that for a stuck namespace",
+            command("kubectl finalize ns NAME --force-up-to=repair", [])
         );
         return Finding::warning("version-gone", evidence).hint(hint);
     }

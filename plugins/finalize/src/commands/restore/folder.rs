@@ -8,8 +8,9 @@ use std::{
 use serde_json::Value;
 use upkeep::{
     Error, Result,
-    backup::{RAW, check_folder, read_file},
+    backup::{RAW, check_folder, read_file, restorable},
     client::Shallow,
+    input,
 };
 
 /// The saved objects, namespaces and definitions first. Objects that nest too deep to be read are named by the file for
@@ -59,4 +60,16 @@ fn rank(object: &Value) -> u8 {
         _ if object["metadata"]["namespace"].is_null() => 2,
         _ => 3,
     }
+}
+
+/// The manifests for kubectl that differ from their raw objects. Only the raw objects are restored.
+pub fn edited(folder: &Path) -> BTreeSet<String> {
+    let files = std::fs::read_dir(folder.join(RAW)).into_iter().flatten().flatten();
+    let edited = files.filter(|raw| raw.path().is_file()).filter_map(|raw| {
+        let saved = input::json(&input::text(&raw.path()).ok()?).ok()?;
+        let manifest = Some(folder.join(raw.file_name()).with_extension("yaml")).filter(|file| file.is_file())?;
+        let now = input::json(&input::text(&manifest).ok()?);
+        (now != Ok(restorable(&saved))).then(|| manifest.display().to_string())
+    });
+    edited.collect()
 }

@@ -25,6 +25,16 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
     let (mut saved, too_deep) = folder::read(folder)?;
     let missing = write::add_namespaces(context, &mut saved).await?;
     let (ui, dry_run) = (context.ui, context.options.is_read_only());
+    for file in folder::edited(folder) {
+        ui.warning(&format!(
+            "restore ignores {}, which differs from the object that was saved",
+            escape(&file)
+        ));
+        ui.hint(&format!(
+            "'{}' applies the file as it is",
+            command("kubectl apply -f", [file.as_str()])
+        ));
+    }
     let incomplete = || Error::failed("could not restore every object");
     let mut failed: Option<Error> = None;
     for file in &too_deep {
@@ -71,7 +81,7 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
             false => write::write(context, &kind, &key, &change, dry_run).await,
         };
         match written {
-            Ok(()) => ui.data(&render::done(&name, &change, dry_run)),
+            Ok(()) => ui.data(&render::done(ui, &name, &change, dry_run)),
             Err(error) => {
                 let all = failed.take().unwrap_or_else(incomplete);
                 failed = Some(all.caused_by(format!("{name}: {}", error.headline())));

@@ -211,7 +211,7 @@ impl<'a> Lookup<'a> {
     }
 
     /// The Ready conditions of all nodes.
-    pub fn ready(&self) -> Fetched<'a, &'a [Ready]> {
+    pub fn ready(&self) -> Fetched<'a, &'a [(String, Ready)]> {
         self.part(&Query::Ready, |reply| match reply {
             Reply::Ready(all) => Some(all.as_slice()),
             _ => None,

@@ -3,12 +3,16 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use upkeep::report::{Finding, ObjRef};
+use upkeep::{
+    report::{Finding, ObjRef},
+    ui::command_on,
+};
 
 use super::content::{Content, is_among};
 use crate::{
-    diagnose::{Draft, Liveness, Lookup, rules},
+    diagnose::{Cause, Draft, Liveness, Lookup, rules},
     facts::{Definition, Item, Query},
+    remedy::{Force, Remedy},
 };
 
 /// How many objects of a kind are deleted in a dry run: webhooks and policies rarely treat them differently.
@@ -44,8 +48,24 @@ pub fn judge(lookup: &Lookup<'_>, draft: &mut Draft) {
     // Controllers that are alive remove their finalizers.
     draft.causes.retain(|key, cause| {
         let liveness = cause.actor.as_ref().map(|actor| actor.liveness);
-        key.id != "finalizer" || liveness != Some(Liveness::Alive)
+        key.id != "finalizer" || liveness != Some(Liveness::Alive) || dies_first(cause, &lookup.target().name)
     });
+}
+
+/// Whether the controller runs in the namespace itself. If so, adds that to its cause.
+fn dies_first(cause: &mut Cause, namespace: &str) -> bool {
+    let workload = cause.actor.as_ref().and_then(|actor| actor.workload.as_ref());
+    let Some(workload) = workload.filter(|key| key.namespace.as_deref() == Some(namespace)) else {
+        return false;
+    };
+    cause.evidence.push(format!(
+        "{workload} is in this namespace: its pods are deleted first, and then nothing removes the finalizer"
+    ));
+    let ObjRef { kind, name, .. } = &cause.key.subject;
+    let delete = command_on("kubectl delete", kind, name, Some(namespace), &[]);
+    let way = format!("if you need neither the object nor what it manages, delete it before the namespace: '{delete}'");
+    cause.remedies.insert(0, Remedy::by_hand(Force::Repair, way));
+    true
 }
 
 fn try_deletion(lookup: &Lookup<'_>, draft: &mut Draft, item: Item<'_>) {

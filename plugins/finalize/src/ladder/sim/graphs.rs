@@ -69,6 +69,7 @@ fn apply_all_steps(mut world: World) -> TestCaseResult {
         force: Force::Strip,
         even_if_alive: false,
         powered_off: Vec::new(),
+        consents: Vec::new(),
         leave_behind: Vec::new(),
         planned: None,
     };

@@ -78,6 +78,7 @@ pub fn everything() -> Limits {
         force: Force::Finalize,
         even_if_alive: true,
         powered_off: vec!["n1".into()],
+        consents: Vec::new(),
         leave_behind: [
             "orders",
             "depots",

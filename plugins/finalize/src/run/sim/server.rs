@@ -50,10 +50,10 @@ impl World {
             } => Ok(Reply::All(self.all(group, plural, namespace.as_deref(), now))),
             Query::Pods(_) | Query::PodsOn(_) => Ok(Reply::Pods(self.pods(now))),
             Query::Ready => Ok(Reply::Ready(vec![
-                Ready::Unknown,
-                Ready::True,
-                Ready::True,
-                Ready::True,
+                ("n1".into(), Ready::Unknown),
+                ("n2".into(), Ready::True),
+                ("n3".into(), Ready::True),
+                ("n4".into(), Ready::True),
             ])),
             Query::Workloads => Ok(Reply::Workloads(known::workloads(self))),
             Query::Leases => Ok(Reply::Metadata(vec![Object {

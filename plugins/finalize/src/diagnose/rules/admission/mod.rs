@@ -10,7 +10,7 @@ mod webhooks;
 use serde_json::Value;
 use upkeep::{
     report::{Finding, ObjRef},
-    webhooks::Backend,
+    webhooks::{Backend, covers},
 };
 
 pub use self::{
@@ -116,7 +116,14 @@ fn down(
         let way = format!("suspend the GitOps controller or operator that restores {configuration}, then re-run");
         remedies.push(Remedy::by_hand(Force::Neutralise, way));
     } else if is_dead {
-        remedies.push(bypass(lookup, request, configuration, webhook));
+        // A bypass for some users needs the name of this one, and the webhook may fail the request for that, too.
+        let review = lookup.discovery().find("selfsubjectreviews.authentication.k8s.io");
+        let hides_user = review.is_some_and(|kind| covers(&failed.entry, kind, "", "CREATE"));
+        let request = Request {
+            users: request.users.filter(|_| !hides_user),
+            ..*request
+        };
+        remedies.push(bypass(lookup, &request, configuration, webhook));
     }
     let summary = format!(
         "webhook {webhook} of {configuration} {}, so the API server refuses {}",

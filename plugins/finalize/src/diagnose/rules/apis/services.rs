@@ -1,11 +1,12 @@
 //! Aggregated APIs that are unavailable. One of them holds every namespace of the cluster.
 
 use serde_json::Value;
-use upkeep::{discovery::Dark as Unavailable, report::ObjRef, webhooks::Backend};
+use upkeep::{discovery::Dark as Unavailable, report::ObjRef, ui::command_on, webhooks::Backend};
 
 use crate::{
     diagnose::{Actor, Answered, Cause, CauseKey, Draft, Liveness, Lookup, rules::admission::backend_state},
     facts::Key,
+    knowledge::Risk,
     remedy::{Fix, Force, Remedy},
 };
 
@@ -50,7 +51,8 @@ fn judge(lookup: &Lookup<'_>, draft: &mut Draft, api: &Unavailable) -> Answered<
     }
     let target = &lookup.target().name;
     let is_inside = matches!(&backend, Some(Backend::Service { namespace, .. }) if namespace == target);
-    let is_lost = is_inside && actor.as_ref().is_some_and(|a| a.liveness == Liveness::Dead);
+    let is_dead = actor.as_ref().is_some_and(|a| a.liveness == Liveness::Dead);
+    let is_lost = is_inside && is_dead;
     let restore = backend.map(|backend| {
         let text = format!("restore {backend} and its pods");
         Remedy::by_hand(Force::Repair, text)
@@ -65,7 +67,7 @@ fn judge(lookup: &Lookup<'_>, draft: &mut Draft, api: &Unavailable) -> Answered<
         api.group, api.version
     );
     let lost = "its Service is in the namespace that is being deleted";
-    let delete = delete(key, &subject.uid, is_inside, service);
+    let delete = delete(key, &subject.uid, is_inside, is_dead, service);
     let holds = vec![ObjRef::cluster("namespace", target, "")];
     draft.add(
         Cause::new(CauseKey::new("apiservice-down", subject), holds, summary)
@@ -81,12 +83,25 @@ fn judge(lookup: &Lookup<'_>, draft: &mut Draft, api: &Unavailable) -> Answered<
 
 /// An API whose backend is deleted with the namespace is no longer needed. Only a person knows whether another one is.
 /// APIServices that the API server manages itself are never deleted.
-fn delete(key: Key, uid: &str, is_inside: bool, service: &Value) -> Remedy {
+fn delete(key: Key, uid: &str, is_inside: bool, is_dead: bool, service: &Value) -> Remedy {
     let name = &key.name;
     let is_managed = !service["metadata"]["labels"][AUTOMANAGED].is_null();
-    if is_managed || uid.is_empty() || !is_inside {
-        let text = format!("delete APIService {name} if you no longer need its API");
+    if is_managed || uid.is_empty() || !(is_inside || is_dead) {
+        let line = command_on("kubectl delete", "apiservice", name, None, &[]);
+        let text = format!("delete APIService {name} if you no longer need its API: '{line}'");
         return Remedy::by_hand(Force::Neutralise, text);
+    }
+    if !is_inside {
+        let flag = format!("--delete-apiservice={name}");
+        let text = format!("save and delete APIService {name}, if you no longer need its API ({flag})");
+        let fix = Fix::DeleteAgain {
+            key,
+            uid: uid.to_owned(),
+        };
+        return Remedy {
+            consent: Some(flag),
+            ..Remedy::fix(Force::Neutralise, text, fix).risk(Risk::Orphans)
+        };
     }
     let text = format!("delete APIService {name}, because its backend is deleted with the namespace");
     let uid = uid.to_owned();
@@ -120,7 +135,7 @@ mod tests {
             (
                 "its backend is in another namespace",
                 cluster("ops"),
-                &["apiservice-down (Dead): AbandonContent"],
+                &["apiservice-down (Dead): DeleteAgain, AbandonContent"],
             ),
             (
                 "its backend is deleted with the namespace",

@@ -1,7 +1,10 @@
 //! Annotations and fields that pause the controller of an object.
 
 use serde_json::Value;
-use upkeep::{discovery::Kind, ui::command};
+use upkeep::{
+    discovery::Kind,
+    ui::{command, command_on},
+};
 
 use crate::{
     diagnose::{Answered, Lookup},
@@ -36,9 +39,13 @@ const CLUSTER_API: &str = "cluster.x-k8s.io";
 pub fn paused(lookup: &Lookup<'_>, item: Item<'_>, raw: &Value) -> Answered<Option<(String, String)>> {
     if let Some(annotation) = by_annotation(item.kind, raw) {
         let (resource, removal) = (item.kind.resource(), format!("{annotation}-"));
-        let place = item.namespace.iter().flat_map(|namespace| ["-n", namespace]);
-        let arguments = [resource.as_str(), &item.name].into_iter().chain(place);
-        let line = command("kubectl annotate", arguments.chain([removal.as_str()]));
+        let line = command_on(
+            "kubectl annotate",
+            &resource,
+            &item.name,
+            item.namespace.as_deref(),
+            &[&removal],
+        );
         let why = format!("its annotation {annotation} pauses its controller");
         return Ok(Some((why, line)));
     }

@@ -10,12 +10,12 @@ use k8s_openapi::{
 use upkeep::{
     node::{self, Doubt, LEASE_NAMESPACE, Ready},
     report::{Finding, ObjRef},
-    ui::{list, plural},
+    ui::{command, list, plural},
 };
 
 use crate::{
     diagnose::{Answered, Draft, Lookup},
-    facts::{Key, Pod},
+    facts::{Key, Pod, answer::silent},
     knowledge::Risk,
     remedy::{Fix, Force, Remedy},
     words::age,
@@ -66,7 +66,7 @@ pub fn kubelet(lookup: &Lookup<'_>, name: &str) -> Answered<Kubelet> {
     };
     let all = all?;
     let at = renewed.ok().flatten();
-    let unavailable = |ready: &[Ready]| ready.iter().filter(|r| **r == Ready::Unknown).count();
+    let unavailable = |all: &[(String, Ready)]| node::unexplained(&silent(all), &lookup.facts.confirmed_off);
     let judged = node::Kubelet {
         ready,
         renewed: at.map(Timestamp::as_millisecond),
@@ -76,6 +76,11 @@ pub fn kubelet(lookup: &Lookup<'_>, name: &str) -> Answered<Kubelet> {
     let now = lookup.facts.now;
     let doubt = match (node::doubt(&judged, now), all) {
         (Some(doubt @ Doubt::Renewed(_)), _) => return Ok(Kubelet::Reporting(doubt.to_string())),
+        (Some(doubt @ Doubt::CutOff(..)), Ok(all)) => {
+            let silent = silent(all);
+            let how = node::how_to_confirm(&silent, &format!("--powered-off={}", silent.join(",")));
+            Some(how.map_or_else(|| doubt.to_string(), |how| format!("{doubt}; {how}")))
+        }
         (Some(doubt), _) => Some(doubt.to_string()),
         (None, Err(failure)) => Some(format!(
             "cannot determine how many nodes have stopped reporting: {}",
@@ -111,8 +116,9 @@ pub fn remedies(lookup: &Lookup<'_>, name: &str, kubelet: &Kubelet) -> Answered<
         Kubelet::Stopped { .. } if ignores_taint(lookup) => vec![
             back(),
             by_hand(format!(
-                "make sure that the machine of node/{name} is powered off, then run 'kubectl delete pod NAME -n NS \
-                 --force --grace-period=0' for its Terminating pods: this server may ignore the out-of-service taint"
+                "make sure that the machine of node/{name} is powered off, then run '{}' for its Terminating pods: \
+                 this server may ignore the out-of-service taint",
+                command("kubectl delete pod NAME -n NS --force --grace-period=0", [])
             )),
         ],
         Kubelet::Stopped { uid, renewed, .. } => vec![back(), taint(lookup, name, uid, *renewed)?],

@@ -1,6 +1,6 @@
 //! A pod that is being deleted: its grace period, and the kubelet that has to confirm that it has stopped.
 
-use upkeep::{report::ObjRef, ui::human_duration};
+use upkeep::{report::ObjRef, sandbox, ui::human_duration};
 
 use super::kubelets::{self, Kubelet};
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
         Actor, Answered, Cause, CauseKey, Draft, Liveness, Lookup,
         rules::{cause_of, controller::by_lease, first_finalizers},
     },
-    facts::{Item, Object},
+    facts::{Item, Object, Query},
     remedy::{Force, Remedy},
 };
 
@@ -111,7 +111,29 @@ fn unconfirmed(
     };
     let key = CauseKey::new(id, ObjRef::cluster("node", node, ""));
     let cause = Cause::new(key, vec![item.reference()], summary);
-    Ok(draft.add(cause.actor(actor).remedies(remedies)))
+    let key = draft.add(cause.actor(actor).remedies(remedies));
+    if let Kubelet::Reporting(_) = kubelet
+        && let Some(event) = network_failure(lookup, item, node)
+        && let Some(cause) = draft.causes.get_mut(&key).filter(|cause| cause.evidence.is_empty())
+    {
+        cause.evidence.push(format!("{}: {event}", item.reference()));
+        cause
+            .remedies
+            .insert(0, Remedy::by_hand(Force::Repair, sandbox::hint(node)));
+    }
+    Ok(key)
+}
+
+/// Only the first few pods of a node are checked.
+fn network_failure(lookup: &Lookup<'_>, item: Item<'_>, node: &str) -> Option<String> {
+    if lookup.sample(item, node) != item.key() {
+        return None;
+    }
+    let query = Query::Events {
+        namespace: item.namespace.clone()?,
+        uid: item.uid.clone(),
+    };
+    sandbox::network_failure(&lookup.all(&query).ok()?.ok()?, &item.uid)
 }
 
 fn actor(node: &str, kubelet: &Kubelet) -> Actor {

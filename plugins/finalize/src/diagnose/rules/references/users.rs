@@ -3,7 +3,7 @@
 use serde_json::Value;
 use upkeep::{
     discovery::Kind,
-    ui::{command, list, plural},
+    ui::{command_on, list, plural},
 };
 
 use crate::{
@@ -37,9 +37,8 @@ pub fn used_by(lookup: &Lookup<'_>, object: &Object, uses: &[Use]) -> Answered<O
         return Ok(None);
     };
     let text = |field: &str| first["metadata"][field].as_str().unwrap_or_default();
-    let (resource, place) = (kind.resource(), kind.namespaced.then(|| ["-n", text("namespace")]));
-    let arguments = [resource.as_str(), text("name")].into_iter();
-    let line = command("kubectl delete", arguments.chain(place.into_iter().flatten()));
+    let namespace = kind.namespaced.then(|| text("namespace"));
+    let line = command_on("kubectl delete", &kind.resource(), text("name"), namespace, &[]);
     let what = match users.len() {
         1 => "if you need neither this object nor its data, delete it first".to_owned(),
         count => {

@@ -3,7 +3,7 @@
 use k8s_openapi::api::core::v1 as core;
 use upkeep::{
     report::ObjRef,
-    ui::{command, list},
+    ui::{command, command_on, list},
 };
 
 use super::Kept;
@@ -13,6 +13,7 @@ use crate::{
         rules::{cause_of, nodes, waits},
     },
     facts::{Item, Key, Object, Pod},
+    knowledge::Risk,
     remedy::{Fix, Force, Remedy},
 };
 
@@ -71,9 +72,39 @@ pub fn in_use(lookup: &Lookup<'_>, draft: &mut Draft, pod: &Pod, subject: &ObjRe
             None if pod.finished => String::new(),
             None => "; no controller re-creates it, so finalize saves it first".into(),
         };
-        cause.remedies([Remedy::fix(Force::EvictUser, format!("evict {user}{then}"), fix)])
+        let lost: String = pod
+            .claims
+            .iter()
+            .filter_map(|claim| loss(lookup, object, claim))
+            .collect();
+        cause.remedies([Remedy {
+            risk: (!lost.is_empty()).then_some(Risk::Data),
+            ..Remedy::fix(Force::EvictUser, format!("evict {user}{then}{lost}"), fix)
+        }])
     };
     draft.add(cause)
+}
+
+/// What happens to the data of a claim that is deleted once this pod has left. Nothing if the data stays.
+fn loss(lookup: &Lookup<'_>, pod: &Object, name: &str) -> Option<String> {
+    let key = Key::namespaced("", "persistentvolumeclaims", pod.namespace.as_deref()?, name);
+    let meta: Object = lookup.typed(&key).ok()?.ok()?;
+    let is_deleted = meta.is_deleting() || meta.owners.iter().any(|owner| owner.uid == pod.uid);
+    let volume = lookup.raw(&key).ok()?.ok()?["spec"]["volumeName"]
+        .as_str()
+        .filter(|_| is_deleted)?;
+    let policy = match lookup.raw(&Key::cluster("", "persistentvolumes", volume)).ok()? {
+        Ok(found) => found["spec"]["persistentVolumeReclaimPolicy"]
+            .as_str()
+            .filter(|policy| *policy != "Retain")?,
+        Err(failure) if failure.is_not_found() => return None,
+        Err(_) => "unreadable",
+    };
+    let patch = r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#;
+    let retain = command_on("kubectl patch", "pv", volume, None, &["-p", patch]);
+    Some(format!(
+        "; the data of claim {name} is then deleted (reclaim policy {policy}); to keep it, first run '{retain}'"
+    ))
 }
 
 fn replaced_by(owner: &Key, subject: &ObjRef) -> String {
@@ -129,7 +160,8 @@ pub fn volume<'a>(lookup: &Lookup<'a>, draft: &mut Draft, item: Item<'_>, name: 
         behind = claim.has(CLAIM_PROTECTION).then(|| cause_of(claim, CLAIM_PROTECTION));
     }
     let bound_to = claim.reference();
-    let way = format!("delete {bound_to} if you no longer need its data");
+    let delete = command_on("kubectl delete", "pvc", &claim.name, Some(&namespace), &[]);
+    let way = format!("delete {bound_to} if you no longer need its data: '{delete}'");
     let summary = format!(
         "{} is bound to {bound_to}, which has to be deleted first",
         item.reference()
