@@ -69,7 +69,7 @@ fn s07_a_conversion_webhook_that_is_gone() {
 
 #[test]
 fn s28_a_stored_version_that_is_not_there_any_more() {
-    let scene = Scene::new("s28");
+    let scene = Scene::apart("s28");
     let name = define(&scene, "relics", &[version("v1alpha1", true), version("v1", false)]);
     scene.create(json!({"apiVersion": "s28.example.com/v1alpha1", "kind": "Kindrelics", "metadata": {"name": "r"}}));
     scene.cluster.patch(

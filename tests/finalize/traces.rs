@@ -298,7 +298,7 @@ fn known_finalizer_of_a_controller_without_the_right() {
         the finalizer ensures that its controller cleans up before the object is deleted
         its ServiceAccount cattle-system/rancher cannot update or patch configmaps in namespace named-after
         possible steps:
-          by hand     scale deployment cattle-system/rancher to 1, after you have allowed it to change the object
+          by hand     scale deployment cattle-system/rancher to 1, after you have allowed it to change the object: 'kubectl scale deployment/rancher -n cattle-system --replicas=1'
           by hand     allow it to change configmaps in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-rancher-configmaps --verb=get,list,watch,update,patch --resource=configmaps', then 'kubectl create clusterrolebinding kubectl-finalize-rancher-configmaps --clusterrole=kubectl-finalize-rancher-configmaps --serviceaccount=cattle-system:rancher'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-rancher-configmaps'
           by hand     start the controller; if the finalizer stays: check its log, and the events of the object; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; what the controller deletes can stay, for example a cluster with its machines

@@ -45,7 +45,7 @@ pub fn bytes(path: &Path) -> io::Result<Vec<u8>> {
     Ok(read)
 }
 
-/// As [`bytes`], for text.
+/// As [`bytes()`], for text.
 ///
 /// # Errors
 /// Also if it is neither UTF-8 nor UTF-16.

@@ -211,7 +211,7 @@ fn r24_a_known_controller_and_another_of_its_name() {
         hint: deployment a-r24-decoy/r24-keeper (1 of 1 pods Ready) has the name of the controller, but is in another namespace, and its ServiceAccount cannot change configmaps
         its ServiceAccount r24-home/r24-keeper cannot update or patch configmaps in namespace r24-known
         possible steps:
-          by hand     scale deployment r24-home/r24-keeper to 1, if it is the controller: only your --knowledge file names it
+          by hand     scale deployment r24-home/r24-keeper to 1, if it is the controller: only your --knowledge file names it: 'kubectl scale deployment/r24-keeper -n r24-home --replicas=1'
           by hand     allow it to change configmaps in namespace r24-known until the object is deleted: 'kubectl create role kubectl-finalize-r24-keeper-configmaps --verb=get,list,watch,update,patch --resource=configmaps -n r24-known', then 'kubectl create rolebinding kubectl-finalize-r24-keeper-configmaps --role=kubectl-finalize-r24-keeper-configmaps --serviceaccount=r24-home:r24-keeper -n r24-known'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r24-keeper-configmaps -n r24-known'
           by hand     start the controller; if the finalizer stays: do it rightly; if the controller no longer exists: save the data that you still need, then remove the finalizer
           strip       [loses data] remove this finalizer; it is lost
