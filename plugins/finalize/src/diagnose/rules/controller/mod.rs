@@ -9,9 +9,9 @@ mod messages;
 mod paused;
 mod permission;
 mod renamed;
+mod start;
 mod users;
 
-use upkeep::ui::command_on;
 use wildmatch::WildMatch;
 
 pub use self::{
@@ -21,11 +21,10 @@ pub use self::{
 use self::{
     liveness::{decide, unreadable},
     permission::{is_terminating, missing_right},
+    start::{guard_start, precaution, start_by_hand_only},
 };
 use super::references::used_by;
 use crate::diagnose::lookup::{Candidate, Grant};
-use crate::knowledge::Risk;
-use crate::remedy::Fix;
 use crate::{
     diagnose::{Actor, Answered, Liveness, Lookup, PERSON},
     facts::{Item, Workload, is_built_in},
@@ -54,52 +53,6 @@ pub fn owner(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str, entry: Option
         owner.remedies.iter_mut().for_each(|remedy| guard_start(remedy, &first));
     }
     Ok(owner)
-}
-
-/// What to do before the controller runs. It also continues the deletions of its other kinds.
-fn precaution(lookup: &Lookup<'_>, entry: &Entry) -> Option<String> {
-    entry.first.clone().or_else(|| {
-        let mut same = lookup
-            .knowledge
-            .entries()
-            .iter()
-            .filter(|other| other.remover == entry.remover);
-        same.find_map(|other| {
-            let kind = other.kinds.first().map_or("object", String::as_str);
-            Some(format!("for each Terminating {kind}, {}", other.first.as_ref()?))
-        })
-    })
-}
-
-fn guard_start(remedy: &mut Remedy, first: &str) {
-    let Some(Fix::ScaleUp { key, .. }) = &remedy.fix else {
-        return;
-    };
-    let flag = format!(
-        "--start-controller={}/{}",
-        key.namespace.as_deref().unwrap_or_default(),
-        key.name
-    );
-    remedy.text += &format!(", which then deletes what its Terminating objects manage; first: {first} ({flag})");
-    remedy.risk = Some(Risk::Data);
-    remedy.consent = Some(flag);
-}
-
-/// finalize does not start the controller. A person may, on this condition.
-fn start_by_hand_only(owner: &mut Owner, condition: &str) {
-    for remedy in &mut owner.remedies {
-        let Some(key) = remedy.fix.as_ref().map(Fix::key) else {
-            continue;
-        };
-        let scale = command_on(
-            "kubectl scale",
-            &key.singular(),
-            &key.name,
-            key.namespace.as_deref(),
-            &["--replicas=1"],
-        );
-        *remedy = Remedy::by_hand(remedy.force, format!("{}, {condition}: '{scale}'", remedy.text));
-    }
 }
 
 fn find(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str, entry: Option<&Entry>) -> Answered<Owner> {

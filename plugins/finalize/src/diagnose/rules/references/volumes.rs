@@ -88,7 +88,11 @@ pub fn in_use(lookup: &Lookup<'_>, draft: &mut Draft, pod: &Pod, subject: &ObjRe
 /// What happens to the data of a claim that is deleted once this pod has left. Nothing if the data stays.
 fn loss(lookup: &Lookup<'_>, pod: &Object, name: &str) -> Option<String> {
     let key = Key::namespaced("", "persistentvolumeclaims", pod.namespace.as_deref()?, name);
-    let meta: Object = lookup.typed(&key).ok()?.ok()?;
+    let meta: Object = match lookup.typed(&key).ok()? {
+        Ok(meta) => meta,
+        Err(failure) if failure.is_not_found() => return None,
+        Err(_) => return Some(format!("; cannot read claim {name}, so its data may then be deleted")),
+    };
     let is_deleted = meta.is_deleting() || meta.owners.iter().any(|owner| owner.uid == pod.uid);
     let volume = lookup.raw(&key).ok()?.ok()?["spec"]["volumeName"]
         .as_str()
