@@ -1,10 +1,13 @@
-//! Every id that a user can meet is explained in the page of its plugin, and the page explains no other.
+//! Every id that a user can meet is explained in the reference page of its plugin, and the page explains no other.
 
 use std::{collections::BTreeSet, path::Path};
 
 use regex::Regex;
 
 use super::{read, root};
+
+const EVACUATE: &str = "docs/reference/evacuate.md";
+const FINALIZE: &str = "docs/reference/finalize.md";
 
 /// The code of a file or a folder without its tests.
 fn sources(path: &Path) -> String {
@@ -52,11 +55,11 @@ fn is_explained(id: &str, explained: &BTreeSet<String>) -> bool {
 #[test]
 fn findings_of_evacuate_are_explained() {
     let code = sources(&root().join("plugins/evacuate/src"));
-    let explained = explained("docs/evacuate.md", "\n## Findings\n");
+    let explained = explained(EVACUATE, "\n## Findings\n");
     let ids = found(r#"(?:\bid: |Finding::\w+\(\s*)"([a-z0-9-]+)""#, &code);
     assert!(ids.len() > 40, "{ids:?}");
     let silent: Vec<&String> = ids.iter().filter(|id| !is_explained(id, &explained)).collect();
-    assert!(silent.is_empty(), "not in docs/evacuate.md: {silent:?}");
+    assert!(silent.is_empty(), "not in {EVACUATE}: {silent:?}");
     let is_known = |id: &str| match id.strip_suffix('*') {
         Some(family) => code.contains(&format!("\"{family}")),
         None => code.contains(&format!("\"{id}\"")),
@@ -70,15 +73,13 @@ fn states_of_evacuate_are_explained() {
     let code = read("plugins/evacuate/src/engine/states.rs");
     let states = found(r"(?m)^        ([A-Z][A-Za-z]+),$", &code);
     assert!(states.len() > 20, "{states:?}");
-    assert_eq!(explained("docs/evacuate.md", "\n## States\n"), states);
+    assert_eq!(explained(EVACUATE, "\n## States\n"), states);
 }
 
 #[test]
 fn states_of_finalize_are_explained() {
-    let (code, page) = (
-        read("plugins/finalize/src/render/document.rs"),
-        read("docs/finalize.md"),
-    );
+    let code = read("plugins/finalize/src/render/document.rs");
+    let page = read(FINALIZE);
     let row = page.lines().find_map(|line| line.strip_prefix("| `state` |")).unwrap();
     let states = found(r#"State::.* => \("([a-z]+)""#, &code);
     assert_eq!(found("`([a-z]+)`", row), states);
@@ -114,7 +115,7 @@ fn the_table_of_findings_names_the_right_files() {
             assert!(listed.insert(id.clone()), "{id} stands there twice");
         }
     }
-    assert_eq!(listed, explained("docs/evacuate.md", "\n## Findings\n"));
+    assert_eq!(listed, explained(EVACUATE, "\n## Findings\n"));
 }
 
 /// The ids of causes and findings that a part of finalize makes. `all` is the code of the plugin: it has the constants.
@@ -138,7 +139,7 @@ fn causes_and_findings_of_finalize_are_explained() {
     let all = sources(&root().join("plugins/finalize/src"));
     let ids = ids_of_finalize(&all, &all);
     assert!(ids.len() > 30, "{ids:?}");
-    assert_eq!(explained("docs/finalize.md", "\n## Causes and findings\n"), ids);
+    assert_eq!(explained(FINALIZE, "\n## Causes and findings\n"), ids);
     let mut listed = BTreeSet::new();
     for (file, code, named) in places("finalize") {
         assert_eq!(named, ids_of_finalize(&code, &all), "{file}");
