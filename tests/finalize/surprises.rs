@@ -139,6 +139,14 @@ fn data_and_living_controllers_are_named() {
             .collect::<Vec<&str>>(),
     );
     diagnosed(&cluster, &target, "in-use").says_nothing_of("loses data");
+    let scratch = Shape::new().on("w").volume(json!({"name": "t", "emptyDir": {}}));
+    ns.pod(
+        "q",
+        &scratch.volume(json!({"name": "d", "persistentVolumeClaim": {"claimName": "data"}})),
+    );
+    diagnosed(&cluster, &target, "in-use")
+        .says("(emptyDir) is deleted")
+        .says("loses data");
 
     ns.create(json!({"apiVersion": "networking.k8s.io/v1", "kind": "Ingress",
         "metadata": {"name": "web", "finalizers": ["ingress.k8s.aws/resources"]},
@@ -244,8 +252,17 @@ fn the_hint_for_a_removed_metrics_server_finishes_in_one_run() {
 
 #[test]
 fn a_namespace_held_an_api_and_a_webhook_for_everything() {
-    // With leader election, the webhook would also end kube-controller-manager.
+    webhook_for_everything(false);
+}
+
+#[test]
+fn a_webhook_for_everything_has_stopped_the_controller_manager() {
+    webhook_for_everything(true);
+}
+
+fn webhook_for_everything(elects: bool) {
     let cluster = Cluster::start(Options {
+        controller_manager_args: vec![format!("--leader-elect={elects}")],
         scheduler: false,
         kwok: false,
         ..Options::default()
@@ -267,6 +284,9 @@ fn a_namespace_held_an_api_and_a_webhook_for_everything() {
             .try_patch("v1/ConfigMap", "shop", "a", json!({"data": {"a": "b"}}))
             .err()
     });
+    if elects {
+        diagnosed(&cluster, &["ns", "shop"], "controller-down").says("it also reviews the Lease");
+    }
     finalize(&cluster, &["ns", "shop", "--force-up-to=finalize"]).expect(0);
     assert!(cluster.get("v1/Namespace", "", "shop").is_none());
     let after = cluster
@@ -277,4 +297,56 @@ fn a_namespace_held_an_api_and_a_webhook_for_everything() {
         )
         .unwrap();
     assert_eq!(after["webhooks"], before["webhooks"]);
+}
+
+#[test]
+fn the_hint_covers_objects_whose_deletion_has_not_begun() {
+    let scene = Scene::new("foreseen");
+    scene.config_map("a", &["example.com/cleanup"]);
+    scene.cluster.create(
+        json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
+        "metadata": {"name": "foreseen"}, "webhooks": [{"name": "foreseen.example.com", "sideEffects": "None",
+        "admissionReviewVersions": ["v1"], "clientConfig": {"service": {"namespace": "default", "name": "gone"}},
+        "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "foreseen"}},
+        "rules": [{"operations": ["DELETE"], "apiGroups": [""], "apiVersions": ["*"], "resources": ["configmaps"]}]}]}),
+    );
+    scene.delete();
+    scene
+        .diagnosed("webhook-down")
+        .says("after that: configmap foreseen/a")
+        .says("re-run with --force-up-to=strip:");
+    scene.mended(&["--force-up-to=strip"]);
+}
+
+#[test]
+fn a_name_that_looks_like_a_flag_and_knowledge_from_a_pipe() {
+    let scene = Scene::new("dashes");
+    for name in ["--all", "other"] {
+        scene.create(json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": name}}));
+    }
+    let shell = |script: &str| {
+        let mut bash = std::process::Command::new("bash");
+        bash.env_clear()
+            .envs(scene.cluster.env())
+            .args(["-c", script, env!("CARGO_BIN_EXE_kubectl-finalize")]);
+        kit::run(bash).expect(0)
+    };
+    shell(&upkeep::ui::command_on(
+        "kubectl delete",
+        "role",
+        "--all",
+        Some(&scene.name),
+        &[],
+    ));
+    let left = scene.cluster.list("rbac.authorization.k8s.io/v1/Role", &scene.name, "");
+    assert_eq!(
+        left.iter()
+            .map(|role| &role["metadata"]["name"])
+            .collect::<Vec<&Value>>(),
+        ["other"]
+    );
+
+    let entry = "[{finalizers: [x.io/a], remover: piped, protects: c, stripped: d, right: e, risk: data}]";
+    shell(&format!("$0 explain x.io/a --knowledge <(echo '{entry}')")).says("piped");
+    shell("KUBECTL_UPKEEP_OUTPUT_VERSION=1 $0 preflight ns dashes").says("if it were deleted now");
 }

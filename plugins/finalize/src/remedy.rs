@@ -233,12 +233,13 @@ impl Fix {
     }
 
     /// Whether this step of a plan allows `offered`. Plans of format 1 have no UID of a node, and bypass a webhook for all
-    /// users, which includes a bypass for some.
+    /// users, which includes a bypass for some. They do not name the subresource through which a finalizer is removed.
     pub fn covers(&self, offered: &Self) -> bool {
         let mut wider = offered.clone();
         match &mut wider {
             Self::TaintOutOfService { uid, renewed, .. } => (*uid, *renewed) = (String::new(), None),
             Self::BypassWebhook { object, users, .. } => (*object, *users) = (None, None),
+            Self::RemoveFinalizer { via_status, .. } => *via_status = false,
             _ => {}
         }
         self == offered || *self == wider

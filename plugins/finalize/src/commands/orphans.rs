@@ -42,7 +42,7 @@ pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit>
         return none(context, namespaces, &found, may_clean).await;
     }
     for (namespace, objects) in &found.groups {
-        let line = render::orphans::line(namespace, objects);
+        let line = render::orphans::line(ui, namespace, objects);
         match may_clean {
             true => ui.status(&line),
             false => ui.data(&line),
@@ -63,7 +63,7 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
     let ui = context.ui;
     let blind = match found.unlisted.is_empty() {
         true => "",
-        false => " among the kinds that can be listed",
+        false => ui.versioned(" among the kinds that can be listed", " in what could be looked at"),
     };
     let mut left = None;
     for namespace in namespaces {
@@ -74,7 +74,8 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
                 format!("there are no orphans of {name}{blind}"),
             )),
             Namespace::Exists => {
-                ui.data(&format!("namespace/{name} exists, so its objects are not orphans"));
+                let result = ui.versioned("its objects are not orphans", "that what is in it is no orphan");
+                ui.data(&format!("namespace/{name} exists, so {result}"));
             }
             Namespace::Terminating if may_clean => {
                 let target = Key::of_namespace(namespace);

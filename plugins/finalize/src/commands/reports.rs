@@ -1,6 +1,9 @@
 //! `scan`, `preflight` and `explain`: they change nothing.
 
-use upkeep::{Error, Exit, Result, ui::Ui};
+use upkeep::{
+    Error, Exit, Result,
+    ui::{Ui, command},
+};
 
 use crate::{
     context::Context,
@@ -44,7 +47,7 @@ pub async fn preflight(context: &Context<'_>, name: &str) -> Result<Exit> {
     let ui = context.ui;
     let document = render::document::Document::of(&diagnosis, &target, &[], exit);
     if !render::as_document(ui, context.options.format, &document)? {
-        ui.prose(&render::diagnosis::beforehand(&diagnosis, &target, ui.styles()));
+        ui.prose(&render::diagnosis::beforehand(&diagnosis, &target, ui));
     }
     Ok(exit)
 }
@@ -54,7 +57,10 @@ pub fn explain(options: &Options, ui: &Ui, knowledge: &Knowledge, finalizer: &st
     let entries = knowledge.all_of(finalizer);
     if entries.is_empty() {
         return Err(Error::failed(format!("unknown finalizer {finalizer:?}"))
-            .hint("to find its owner, run 'kubectl finalize KIND NAME --dry-run=client' on an object that has it")
+            .hint(format!(
+                "to find its owner, run '{}' on an object that has it",
+                command("kubectl finalize KIND NAME --dry-run=client", [])
+            ))
             .hint("or describe the finalizer in a file, and add --knowledge=FILE"));
     }
     if !render::as_document(

@@ -39,6 +39,8 @@ pub struct Facts {
     pub answers: BTreeMap<Query, Answer>,
     /// The target is not being deleted yet: what would hold it?
     pub preflight: bool,
+    /// The same for a namespace that is Terminating: judges also the content whose deletion has not begun.
+    pub foresees: bool,
     /// `--leave-behind`: resources and groups that the namespace may leave behind.
     pub leave_behind: Vec<String>,
     /// `--powered-off`.

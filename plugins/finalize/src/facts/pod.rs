@@ -13,6 +13,7 @@ pub struct Pod {
     pub node: String,
     /// Names of the PersistentVolumeClaims that it mounts, with those of its ephemeral volumes.
     pub claims: Vec<String>,
+    pub has_empty_dir: bool,
     /// Its phase is `Succeeded` or `Failed`.
     pub finished: bool,
     /// It tolerates the taint `node.kubernetes.io/out-of-service` for ever, so that the taint alone does not delete it.
@@ -48,6 +49,7 @@ pub struct Read {
 impl From<Read> for Pod {
     fn from(Read { metadata, spec, status }: Read) -> Self {
         let object = Object::from(metadata);
+        let has_empty_dir = spec.volumes.iter().flatten().any(|volume| volume.empty_dir.is_some());
         let volumes = spec.volumes.into_iter().flatten();
         let claims = volumes.filter_map(|volume| {
             let ephemeral = volume.ephemeral.map(|_| format!("{}-{}", object.name, volume.name));
@@ -55,6 +57,7 @@ impl From<Read> for Pod {
         });
         Self {
             claims: claims.collect(),
+            has_empty_dir,
             node: spec.node_name.unwrap_or_default(),
             finished: matches!(status.phase.as_deref(), Some("Succeeded" | "Failed")),
             tolerates_out_of_service: spec.tolerations.iter().flatten().any(tolerates),

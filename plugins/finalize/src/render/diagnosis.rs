@@ -2,7 +2,7 @@
 
 use upkeep::{
     report::Severity,
-    ui::{Styles, escape, plural},
+    ui::{Styles, Ui, escape, plural},
 };
 
 use super::cause::{groups, of_group};
@@ -18,14 +18,23 @@ const BEGINS: i64 = 10;
 const SHOWN: usize = 5;
 
 /// The causes that would hold a target that is not being deleted yet.
-pub fn beforehand(diagnosis: &Diagnosis, target: &Key, styles: &Styles) -> String {
+pub fn beforehand(diagnosis: &Diagnosis, target: &Key, ui: &Ui) -> String {
+    let styles = ui.styles();
     let name = name(target, styles);
     let count = groups(diagnosis.roots()).len();
     let first = match (&diagnosis.state, count, diagnosis.notes.is_empty()) {
-        (State::NotDeleted, 0, true) => format!("nothing would hold {name} if you deleted it now"),
-        (State::NotDeleted, 0, false) => format!("nothing would hold {name} if you deleted it now, but:"),
-        (State::NotDeleted, 1, _) => format!("1 cause would hold {name} if you deleted it now"),
-        (State::NotDeleted, count, _) => format!("{count} causes would hold {name} if you deleted it now"),
+        (State::NotDeleted, 0, true) => format!(
+            "nothing would hold {name} if {} now",
+            ui.versioned("you deleted it", "it were deleted")
+        ),
+        (State::NotDeleted, 0, false) => ui.versioned(
+            format!("nothing would hold {name} if you deleted it now, but:"),
+            format!("nothing holds {name} now, but"),
+        ),
+        (State::NotDeleted, count, _) => ui.versioned(
+            format!("{} would hold {name} if you deleted it now", plural(count, "cause")),
+            format!("if {name} were deleted now, {} would hold it", plural(count, "cause")),
+        ),
         _ => verdict(diagnosis, target, false, styles),
     };
     with_details(first, diagnosis, false, styles)

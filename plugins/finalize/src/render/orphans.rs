@@ -6,7 +6,7 @@ use serde::Serialize;
 use upkeep::{
     Exit,
     report::{Finding, ObjRef},
-    ui::{escape, plural},
+    ui::{Ui, escape, plural},
 };
 
 use super::cause::names;
@@ -36,10 +36,11 @@ pub fn document(orphans: &Orphans, exit: Exit) -> Document<'_> {
 }
 
 /// Those of one namespace.
-pub fn line(namespace: &str, objects: &[(Key, ObjRef)]) -> String {
+pub fn line(ui: &Ui, namespace: &str, objects: &[(Key, ObjRef)]) -> String {
     format!(
-        "{} in namespace {}, which does not exist: {}",
+        "{} in {} {}, which does not exist: {}",
         plural(objects.len(), "object"),
+        ui.versioned("namespace", "the namespace"),
         escape(namespace),
         names(objects.iter().map(|(_, object)| object))
     )

@@ -3,7 +3,10 @@
 use std::collections::BTreeSet;
 
 use k8s_openapi::jiff::Timestamp;
-use upkeep::{Error, ui::rerun};
+use upkeep::{
+    Error,
+    ui::{list, rerun},
+};
 
 use super::{Run, flags};
 use crate::{
@@ -14,7 +17,8 @@ use crate::{
 };
 
 impl Run<'_> {
-    pub fn advise(&self, error: Error, diagnosis: &Diagnosis, attempts: &[Attempt]) -> Error {
+    /// `later`: causes that appear only after those of the diagnosis.
+    pub fn advise(&self, error: Error, diagnosis: &Diagnosis, later: &[Cause], attempts: &[Attempt]) -> Error {
         let mine = self.consent().limits(self.consent().force());
         let has_declined = attempts.iter().any(|attempt| attempt.outcome == Outcome::Declined);
         // The user may want later what was declined now.
@@ -56,7 +60,7 @@ impl Run<'_> {
             };
         }
         let (all, lost) = to_finish(
-            diagnosis,
+            diagnosis.causes.iter().chain(later),
             &attempts,
             Limits {
                 force,
@@ -74,6 +78,13 @@ impl Run<'_> {
         {
             let flags = flags::force(Some(all.force), &all).into_iter();
             let flags = flags::line(flags.chain(flags::place(self.context.options, true)));
+            let error = match later {
+                [] => error,
+                _ => error.hint(format!(
+                    "after that: {}",
+                    list(later.iter().map(|cause| &cause.summary), 2)
+                )),
+            };
             let hint = format!("to fix all these causes in one run, re-run with {flags}");
             return match lost.max(risk).and_then(Risk::warning) {
                 Some(warning) => by_hand_first(error, diagnosis).hint(format!("{hint}: this {warning}")),
@@ -93,7 +104,12 @@ impl Run<'_> {
         let error = match self.plan {
             Some(_) => error.hint(format!(
                 "a plan allows no force by itself: '{}'",
-                rerun(flags.iter().map(String::as_str))
+                rerun(
+                    flags
+                        .iter()
+                        .map(String::as_str)
+                        .chain((!self.context.ui.is_stdin_tty()).then_some("--yes"))
+                )
             )),
             None => error,
         };
@@ -183,14 +199,14 @@ fn with_more(mine: &Limits, diagnosis: &Diagnosis) -> Vec<Limits> {
 
 /// Widens the limits by the gentlest step of each cause, also of those that wait for others, and returns the greatest
 /// risk. Force against a controller that may be alive is never part of it.
-fn to_finish(
-    diagnosis: &Diagnosis,
+fn to_finish<'a>(
+    causes: impl Iterator<Item = &'a Cause>,
     attempts: &[Attempt],
     mut limits: Limits,
     now: Timestamp,
 ) -> (Limits, Option<Risk>) {
     let mut risk: Option<Risk> = None;
-    for cause in diagnosis.causes.iter().filter(|cause| !cause.takes_time()) {
+    for cause in causes.filter(|cause| !cause.takes_time()) {
         let alone = Diagnosis {
             causes: vec![Cause {
                 behind: Vec::new(),

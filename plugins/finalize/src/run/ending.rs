@@ -12,7 +12,7 @@ use upkeep::{
 use super::{Ended, Run};
 use crate::{
     act::Actions,
-    diagnose::{Diagnosis, State},
+    diagnose::{Cause, Diagnosis, State},
     exit::{End, is_signal},
     facts::Key,
     ladder::{Attempt, Outcome},
@@ -108,7 +108,7 @@ impl Run<'_> {
     }
 
     /// The last words. `changed`: whether the run has changed anything.
-    pub fn conclude(&self, ended: &Ended, attempts: &[Attempt], changed: bool) -> Result<Exit> {
+    pub fn conclude(&self, ended: &Ended, later: &[Cause], attempts: &[Attempt], changed: bool) -> Result<Exit> {
         let Ended { diagnosis, end, .. } = ended;
         let (exit, ui, options) = (end.exit(), self.context.ui, self.context.options);
         let target = self.target;
@@ -138,14 +138,14 @@ impl Run<'_> {
                 let explains = !options.watch && options.plan_out.is_none();
                 let is_explicit = self.plan.is_none() || self.consent().is_explicit();
                 if explains && (ended.dry_run.is_empty() || !is_explicit) {
-                    let advised = self.advise(Error::failed(""), diagnosis, attempts);
+                    let advised = self.advise(Error::failed(""), diagnosis, later, attempts);
                     advised.hints().iter().for_each(|hint| ui.hint(hint));
                 }
                 return Ok(exit);
             }
             End::Signal(_) | End::Gone | End::NotDeleted | End::WouldFail => return Ok(exit),
         };
-        Err(self.advise(Error::new(exit, text), diagnosis, attempts))
+        Err(self.advise(Error::new(exit, text), diagnosis, later, attempts))
     }
 
     fn advise_not_deleted(&self, error: Error) -> Error {

@@ -6,7 +6,7 @@ use upkeep::{Error, Result, discovery::Discovery, signals::Signals, ui::escape};
 
 use super::{Ended, Run, nothing_seen};
 use crate::{
-    diagnose::{Diagnosis, diagnose},
+    diagnose::{Cause, Diagnosis, diagnose},
     exit::End,
     facts::{Facts, Query, Reply},
     gather::ApiReader,
@@ -107,6 +107,24 @@ impl Run<'_> {
             Some(Ok(Reply::One(object))) => object["metadata"]["uid"].as_str(),
             _ => None,
         }
+    }
+
+    /// The finalizers that will hold the namespace once the known causes are fixed. They are only for the last hint.
+    pub async fn foresee(&self, known: &Diagnosis) -> Vec<Cause> {
+        if !known.not_started.has_finalizers {
+            return Vec::new();
+        }
+        let context = self.context;
+        let facts = Facts {
+            foresees: true,
+            preflight: true,
+            ..context.facts(self.target.clone())
+        };
+        let reader = context.reader();
+        let looked = tokio::time::timeout(FIRST, investigate(&reader, facts, &context.knowledge, diagnose)).await;
+        let mut later = looked.map(|(_, all)| all.causes).unwrap_or_default();
+        later.retain(|cause| cause.key.id == "finalizer" && known.causes.iter().all(|old| old.key != cause.key));
+        later
     }
 
     /// What the API server serves may have changed since the last time.

@@ -145,7 +145,11 @@ impl<'a> Run<'a> {
             return Ok(exit);
         }
         let changed = undone.any || has_changed(actions, attempts);
-        self.conclude(&ended, attempts, changed)
+        let later = match ended.end {
+            End::Stuck | End::Explained => unless_signalled(&mut signals, self.foresee(&ended.diagnosis)).await,
+            _ => Ok(Vec::new()),
+        };
+        self.conclude(&ended, &later.unwrap_or_default(), attempts, changed)
     }
 
     async fn until_gone(

@@ -3,7 +3,7 @@
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     report::{Finding, ObjRef},
-    ui::command,
+    ui::{command, command_on},
     webhooks::Backend,
 };
 
@@ -28,7 +28,10 @@ pub fn unavailable_apis(lookup: &Lookup<'_>) -> Vec<Finding> {
         );
         Finding::warning("apiservice-down", evidence)
             .about([service])
-            .hint("restore its backend, or delete the APIService if you no longer need it")
+            .hint(format!(
+                "restore its backend, or delete the APIService if you no longer need it: '{}'",
+                command_on("kubectl delete", "apiservice", &api.api_service(), None, &[])
+            ))
     });
     findings.collect()
 }
@@ -53,7 +56,10 @@ pub fn dead_webhooks(lookup: &Lookup<'_>) -> Vec<Finding> {
             findings.push(
                 Finding::warning("webhook-down", evidence)
                     .about([subject.clone()])
-                    .hint("restore its backend, or delete the webhook if you no longer need it"),
+                    .hint(format!(
+                        "restore its backend, or delete the webhook if you no longer need it: '{}'",
+                        command_on("kubectl edit", &subject.kind, &subject.name, None, &[])
+                    )),
             );
         }
     }

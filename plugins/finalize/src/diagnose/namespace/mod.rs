@@ -40,6 +40,10 @@ pub fn judge(lookup: &Lookup<'_>, draft: &mut Draft) -> Answered<State> {
         return Ok(State::NotDeleted);
     };
     let seconds = lookup.seconds_since(deletion.0);
+    if lookup.facts.foresees {
+        preflight::judge(lookup, draft);
+        return Ok(State::Terminating(seconds));
+    }
     // Queried together: each notes what it needs to know.
     let content = Content::list(lookup, draft);
     rules::unavailable(lookup, draft);

@@ -3,6 +3,7 @@
 mod backend;
 mod call;
 mod denied;
+pub mod election;
 mod invalid;
 mod matching;
 mod webhooks;
@@ -115,6 +116,9 @@ fn down(
         evidence.push(line);
         let way = format!("suspend the GitOps controller or operator that restores {configuration}, then re-run");
         remedies.push(Remedy::by_hand(Force::Neutralise, way));
+    } else if is_dead && election::reviews_renewal(lookup, &failed.entry)? {
+        evidence.push("it also reviews the Lease of kube-controller-manager, which stops without it".to_owned());
+        remedies.push(ignore_failures(configuration, webhook));
     } else if is_dead {
         // A bypass for some users needs the name of this one, and the webhook may fail the request for that, too.
         let review = lookup.discovery().find("selfsubjectreviews.authentication.k8s.io");
@@ -222,9 +226,7 @@ fn bypass(lookup: &Lookup<'_>, request: &Request<'_>, configuration: &ObjRef, we
         (None, Some(_)) => {
             format!("bypass webhook {webhook} {place} until the run ends, for all users and controllers")
         }
-        (None, None) => format!(
-            "set failurePolicy of webhook {webhook} to Ignore until the run ends, for all users and the whole cluster"
-        ),
+        (None, None) => return ignore_failures(configuration, webhook),
     };
     let fix = Fix::BypassWebhook {
         key: configuration_key(configuration),
@@ -233,6 +235,22 @@ fn bypass(lookup: &Lookup<'_>, request: &Request<'_>, configuration: &ObjRef, we
         object: (namespace.is_none() && users.is_some()).then(|| item.key()),
         namespace,
         users,
+    };
+    Remedy::fix(Force::Neutralise, text, fix)
+}
+
+/// The widest bypass.
+fn ignore_failures(configuration: &ObjRef, webhook: &str) -> Remedy {
+    let text = format!(
+        "set failurePolicy of webhook {webhook} to Ignore until the run ends, for all users and the whole cluster"
+    );
+    let fix = Fix::BypassWebhook {
+        key: configuration_key(configuration),
+        uid: configuration.uid.clone(),
+        webhook: webhook.to_owned(),
+        object: None,
+        namespace: None,
+        users: None,
     };
     Remedy::fix(Force::Neutralise, text, fix)
 }

@@ -6,7 +6,7 @@ use upkeep::report::ObjRef;
 use crate::{
     diagnose::{
         Actor, Answered, Cause, CauseKey, Draft, Liveness, Lookup,
-        rules::{controller::by_lease, refusal},
+        rules::{admission::election, controller::by_lease, refusal},
     },
     facts::{Item, Query},
     remedy::{Force, Remedy},
@@ -27,7 +27,13 @@ pub fn namespace_controller(
     let has_worked = conditions.is_some_and(|c| !c.is_empty());
     let (liveness, evidence) = by_lease(lookup, "kube-system", "kube-controller-manager")?;
     if liveness == Liveness::Dead {
-        down(lookup, draft, evidence);
+        if election::is_renewal_unblocked(lookup)? {
+            let subject = ObjRef::cluster("namespace", &lookup.target().name, "");
+            let why = "kube-controller-manager can renew its Lease again; its restart can take 5 minutes";
+            draft.progressing.push((subject, why.to_owned()));
+        } else {
+            down(lookup, draft, evidence);
+        }
         return Ok(());
     }
     if has_worked || seconds < WRITES {
@@ -56,8 +62,10 @@ fn down(lookup: &Lookup<'_>, draft: &mut Draft, evidence: String) {
     let key = CauseKey::with("controller-down", subject.clone(), name);
     let summary = "kube-controller-manager is not running, so nothing deletes the content of the namespace";
     let way = "start kube-controller-manager: check its static pod or service on the control plane nodes";
+    let webhook = election::failed_renewal(lookup, draft);
     draft.add(
         Cause::new(key, vec![subject], summary)
+            .behind(webhook)
             .actor(Actor::new(name, Liveness::Dead, evidence))
             .remedies([Remedy::by_hand(Force::Repair, way)]),
     );

@@ -1,7 +1,7 @@
 //! Whether a controller is alive: by its Lease, or by the pods of its workload.
 
 use k8s_openapi::api::coordination::v1::Lease;
-use upkeep::ui::command;
+use upkeep::ui::{command, command_on};
 
 use crate::{
     diagnose::{Actor, Answered, Liveness, Lookup, UNKNOWN_CONTROLLER, lookup::Candidate},
@@ -86,7 +86,14 @@ fn by_pods(name: &str, workload: &Workload) -> Owner {
         };
         remedies.push(Remedy::fix(Force::Repair, format!("scale {title} to 1"), fix));
     } else if workload.ready == 0 {
-        let text = format!("find out why the pods of {title} are not Ready");
+        let describe = command_on(
+            "kubectl describe",
+            &key.singular(),
+            &key.name,
+            key.namespace.as_deref(),
+            &[],
+        );
+        let text = format!("find out why the pods of {title} are not Ready: '{describe}'");
         remedies.push(Remedy::by_hand(Force::Repair, text));
     }
     let liveness = if workload.ready > 0 {

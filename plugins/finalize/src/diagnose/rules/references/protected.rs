@@ -5,7 +5,10 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 use serde_json::Value;
-use upkeep::{report::ObjRef, ui::list};
+use upkeep::{
+    report::ObjRef,
+    ui::{command_on, list},
+};
 
 use super::{Kept, volumes::in_use};
 use crate::{
@@ -92,7 +95,16 @@ fn kept(
         return false;
     }
     let summary = format!("{} is in use by {}", item.reference(), list(users, SHOWN));
-    let remedy = (!way.is_empty()).then(|| Remedy::by_hand(Force::EvictUser, way));
+    let remedy = users.first().filter(|_| !way.is_empty()).map(|user| {
+        let show = command_on(
+            "kubectl describe",
+            &user.kind,
+            &user.name,
+            user.namespace.as_deref(),
+            &[],
+        );
+        Remedy::by_hand(Force::EvictUser, format!("{way}; start with '{show}'"))
+    });
     draft.add(waits(item, name, summary).behind(behind).remedies(remedy));
     true
 }

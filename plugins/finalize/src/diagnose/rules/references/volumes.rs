@@ -76,6 +76,7 @@ pub fn in_use(lookup: &Lookup<'_>, draft: &mut Draft, pod: &Pod, subject: &ObjRe
             .claims
             .iter()
             .filter_map(|claim| loss(lookup, object, claim))
+            .chain((pod.has_empty_dir && !pod.finished).then(|| "; its local storage (emptyDir) is deleted".to_owned()))
             .collect();
         cause.remedies([Remedy {
             risk: (!lost.is_empty()).then_some(Risk::Data),
