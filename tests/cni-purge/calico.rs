@@ -75,6 +75,8 @@ fn c03_c08_calico_runs_and_is_removed() {
         "{seen:#}"
     );
 
+    let server = format!("--server={}", cluster.server());
+    look(&["doctor", nodes, "--only=C08", &server]).expect(1).says(&server);
     let seen = look(&["doctor", nodes, "--only=C08", "-o", "json"]).expect(1).json();
     let findings = seen["findings"].as_array().unwrap().iter();
     let affected = findings.flat_map(|finding| finding["nodes"].as_array().into_iter().flatten());

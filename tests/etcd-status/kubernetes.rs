@@ -88,6 +88,10 @@ fn m1_unstarted_through_the_api_server() {
     ran.says("AT RISK 3/4 (need 3)")
         .says("Unstarted")
         .says(&format!("was added with peer URL {url}, but never started"));
+    let server = format!("--server={}", stacked.cluster.server());
+    let ran = through(&stacked, &[&server]).expect(1);
+    let alias = ran.stdout.lines().find(|line| line.contains("alias etcdctl="));
+    assert!(alias.is_some_and(|alias| alias.contains(&server)), "{}", ran.text());
 }
 
 /// The kernel of a frozen member still accepts connections, but the run ends in time.

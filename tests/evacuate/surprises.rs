@@ -21,6 +21,17 @@ fn a_small_cluster() {
     };
     node("a", "etcd", "True");
     node("w", "worker", "Unknown");
+    let ns = cluster.namespace("shop");
+    ns.pod("p", &Shape::new().on("w"));
+    let ran = evacuate(&cluster, &["w", "--force", "--powered-off=false", "--dry-run=client"]).expect(0);
+    ran.says("would wait until its kubelet reports again")
+        .says_nothing_of("drained");
+    cluster.delete_with(
+        "v1/Pod",
+        "shop",
+        "p",
+        &kube::api::DeleteParams::default().grace_period(0),
+    );
     let off = ["w", "--delete", "--yes", "--powered-off"];
     let confirmed = |flag: &str| evacuate(&cluster, &[&off[..], &[flag, "-o", "name"]].concat());
     evacuate(&cluster, &off)

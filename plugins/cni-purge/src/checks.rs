@@ -90,7 +90,7 @@ mod tests {
 
     #[test]
     fn the_page_lists_exactly_these_checks() {
-        let page = include_str!("../../../docs/cni-purge.md");
+        let page = include_str!("../../../docs/reference/cni-purge.md");
         let rows = page.lines().filter(|line| line.starts_with("| C"));
         let checks = all().unwrap();
         let expected = checks

@@ -1,4 +1,4 @@
-# The checks, for `kubectl etcd-status explain` and docs/etcd-status.md. IDs are documented and do not change.
+# The checks, for `kubectl etcd-status explain` and docs/reference/etcd-status.md. IDs are documented and do not change.
 #
 # title: the problem in a few words. shown_as: verdicts and states of members that come from it. levels: what the check can
 # report. meaning: when it reports, and why that matters. fix: what to do, in order.

@@ -92,7 +92,10 @@ mod tests {
         one("Z1").unwrap_err();
     }
 
-    const PAGE: &str = include_str!("../../../docs/etcd-status.md");
+    const PAGE: &str = concat!(
+        include_str!("../../../docs/reference/etcd-status.md"),
+        include_str!("../../../docs/etcd-status.md")
+    );
 
     #[test]
     fn the_page_lists_exactly_these_checks() {

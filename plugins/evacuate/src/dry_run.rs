@@ -144,7 +144,14 @@ fn lines(ui: &Ui, options: &Options, facts: &Facts, preview: &Preview) {
                 "node/{name} would wait until the Jobs of {pods} finish{limit}"
             ));
         }
-        if held + jobs > 0 {
+        let is_silent = |f: &Finding| f.id == "node-silent" && f.subjects.iter().any(|silent| &silent.name == node);
+        let is_stuck = preview.findings.iter().any(is_silent)
+            && preview.going().any(|pod| &pod.node == node)
+            && options.grace != Some(0);
+        if is_stuck {
+            ui.note(&format!("node/{name} would wait until its kubelet reports again"));
+        }
+        if held + jobs > 0 || is_stuck {
             continue;
         }
         ui.data(&format!("node/{name} drained{suffix}"));

@@ -1,4 +1,4 @@
-//! `-o json` and `-o yaml`: one stable document. docs/evacuate.md describes its fields.
+//! `-o json` and `-o yaml`: one stable document. docs/reference/evacuate.md describes its fields.
 
 use serde::Serialize;
 use serde_json::{Value, json};
