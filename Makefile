@@ -8,34 +8,55 @@ PLUGINS  := $(notdir $(wildcard plugins/*))
 PACKAGES := $(addprefix -p kubectl-,$(PLUGINS))
 PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 
-# Tests mostly wait for controllers, so at least four run at the same time, even on two cores.
-export RUST_TEST_THREADS ?= $(shell n=$$(nproc 2>/dev/null || echo 4); [ "$$n" -gt 4 ] && echo "$$n" || echo 4)
+# With the real commit in `--version`, each commit would compile all plugins again. `make dist` checks the real one.
+demo demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint examples finalizers: export UPKEEP_COMMIT ?= 000000000000
+export PROPTEST_RNG_SEED ?= 1
+export CARGO
+
+# The tests on clusters created by kubeadm.
+KUBEADM := w_kubeadm_with_nothing n21_to_n27_failures kubeadm_hosts_restart; [ "$$n" -gt 4 ] && echo "$$n" || echo 4)
 
 .DEFAULT_GOAL := help
-.PHONY: help demo test test-kubeadm test-kernels unit build lint bench gate testbed install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help cargo demo demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench gate testbed install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: testbed ## Show the plugins on a temporary control plane
-	@$(CARGO) build --locked --workspace --bins
+demo: cargo ## Show the plugins on a temporary control plane
+	@tests/testbed/build.sh control-plane
+	@$(CARGO) build --locked --workspace --bin kubectl-evacuate --bin kubectl-finalize --bin demo
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
-# Chosen tests, with arguments of cargo: make test TEST="--test finalize s01"
-test: testbed ## Run the tests, most of them against real servers
-	@tests/run.sh $(CARGO) test --locked --workspace --no-fail-fast --config 'target."cfg(unix)".runner = "tests/threads.sh"' $(TEST)
+# The demo builds these two when it gets there.
+demo-etcd:
+	@tests/testbed/build.sh etcd
+	@$(CARGO) build --locked --workspace --bin kubectl-etcd_status
+
+demo-nodes:
+	@tests/testbed/build.sh nodes
+	@$(CARGO) build --locked --workspace --bin kubectl-cni_purge
+
+# Chosen tests, with arguments of cargo: make test TEST="--test finalize -- --include-ignored s01"
+test: testbed ## Run the main tests, most of them against real servers
+	@tests/run.sh $(TEST)
+
+test-all: ## Run all tests: also the long ones, 100,000 random cases and kubeadm (as root)
+	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST="-- --include-ignored $(addprefix --skip=,$(KUBEADM))"
+	@$(MAKE) --no-print-directory test-kubeadm
 
 # One at a time, because a cluster needs the whole machine.
-test-kubeadm: ## Run the three tests on clusters created by kubeadm (8 minutes, as root)
-	@$(MAKE) --no-print-directory test TEST="--test etcd-status --test bed -- --ignored --test-threads=1 $(TEST)"
+test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as root)
+	@tests/testbed/build.sh kubeadm
+	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(or $(TEST),$(KUBEADM))
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack
-	@program=$$($(CARGO) test --locked -p kubectl-cni-purge --bins --config 'target."cfg(unix)".runner = "echo"') && \
-	KERNEL="$(KERNEL)" CNI_PURGE="$$program" $(CARGO) test --locked -p upkeep --test shared --config 'target."cfg(unix)".runner = "tests/testbed/kernels/run.sh"' -- $(TEST)
+	@path() { $(CARGO) test --locked --workspace --config 'target."cfg(unix)".runner = "echo"' "$$@"; } && \
+	program=$$(path --bin kubectl-cni_purge) && bed=$$(path --test bed) && \
+	KERNEL="$(KERNEL)" CNI_PURGE="$$program" BED_TESTS="$$bed" $(CARGO) test --locked --workspace --test shared --config 'target."cfg(unix)".runner = "tests/testbed/kernels/run.sh"' -- $(TEST)
 
 unit: ## Run the tests that need no server
-	@UPKEEP_CASES=$${UPKEEP_CASES:-2000} $(CARGO) test --locked --workspace --lib --bins --quiet
+	@$(CARGO) test --locked --workspace --lib --bins --quiet
 
 build: ## Build the plugins in target/release
 	$(CARGO) build --locked --release $(PACKAGES)
@@ -48,15 +69,22 @@ lint: ## Check the format, lints and code documentation
 # Chosen scenarios, and another version beside the current one: make bench BENCH="110 nodes" BEFORE=FOLDER TIMES=20
 bench: testbed build ## Compare the speed with kubectl drain, kubectl get and etcdctl
 	UPKEEP_BEFORE="$(BEFORE)" UPKEEP_TIMES="$(TIMES)" $(CARGO) run --locked --release -p testsupport --bin bench -- $(BENCH)
+	@[ -n "$(BENCH)" ] || $(MAKE) --no-print-directory timed
+
+# The last part of `make bench`: limits of speed in tests, which hold only on an idle machine.
+timed: testbed
+	@UPKEEP_TIMED=1 $(CARGO) test --locked --quiet --workspace --test '*' -- --include-ignored --test-threads=1 --nocapture --format=pretty $$(cat tests/timed.txt)
 
 # To repeat a run, use its seed: make gate GATE="--seed 7 etcd-3.5.21"
 gate: ## Compare etcd-status what-if with the answers of six etcd releases (10 minutes)
 	@tests/testbed/build.sh gate
 	@$(CARGO) run --locked --quiet -p testsupport --bin gate -- $(GATE)
 
-testbed: ## Build the servers for the tests and the demo, once
-	@command -v $(CARGO) >/dev/null || { echo "error: cargo was not found; install Rust: https://rustup.rs" >&2; exit 1; }
+testbed: cargo ## Build the servers for the tests, once
 	@tests/testbed/build.sh
+
+cargo:
+	@command -v $(CARGO) >/dev/null || { echo "error: cargo was not found; install Rust: https://rustup.rs" >&2; exit 1; }
 
 install: build ## Install programs, completion and manual pages in PREFIX (~/.local)
 	@PREFIX="$(DESTDIR)$(PREFIX)" release/install.sh $(PROGRAMS)
@@ -75,7 +103,7 @@ reproduce: dist ## Build the archives again in another folder, and compare the c
 
 krew: testbed dist ## Write krew-manifests/ for the archives, and test them with the real krew
 	@$(CARGO) run --locked --quiet -p release -- manifests
-	@UPKEEP_DIST=dist $(CARGO) test --locked -p release --test krew
+	@UPKEEP_DIST=dist $(CARGO) test --locked -p release --test krew -- --include-ignored
 
 bump: ## Set and commit a new version: make bump VERSION=1.2.3
 	@changes=$$(git status --porcelain) && test -z "$$changes" || { echo "error: there are uncommitted changes: commit or stash them first" >&2; exit 1; }
@@ -83,8 +111,8 @@ bump: ## Set and commit a new version: make bump VERSION=1.2.3
 	@git commit --quiet --all --message="Version $(VERSION)" && git log -1 --stat
 
 examples: testbed ## Record the examples in the docs again
-	@$(CARGO) build --locked $(PACKAGES)
-	@UPKEEP_RECORD=1 $(CARGO) test --locked -p release --test docs examples
+	@$(CARGO) build --locked --workspace --bins
+	@UPKEEP_RECORD=1 $(CARGO) test --locked --workspace --test docs -- --include-ignored examples
 
 finalizers: ## Write docs/finalizers.md from the data in plugins/finalize/knowledge
 	@UPKEEP_RECORD=1 $(CARGO) test --locked --quiet -p kubectl-finalize --bins docs_finalizers_md

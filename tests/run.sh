@@ -1,15 +1,85 @@
-#!/bin/sh
-# Runs `cargo test` for `make test`, and then counts the tests that this machine cannot run (tests/support/src/skipped.rs).
-UPKEEP_SKIPPED=$(mktemp) || exit 1
-export UPKEEP_SKIPPED
-trap 'rm -f "$UPKEEP_SKIPPED"' EXIT
-trap 'exit 130' INT TERM HUP
+#!/usr/bin/env bash
+# Runs the test programs for `make test`, side by side where they mostly wait.
+#
+#   run.sh [ARGUMENTS OF cargo test]
+#
+# The output of each program, with the time of each test, stays in target/test-logs.
+set -euo pipefail
 
-"$@"
-code=$?
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
-if [ -s "$UPKEEP_SKIPPED" ]; then
+# cargo would run one program after another. So its runner only saves the command, with the folder and the variables.
+if [ "${1:-}" = --save ]; then
+	name=${2##*/}
+	# Tests in documentation are deleted right after this call.
+	[[ $2 == */deps/* ]] || exec "${@:2}"
+	{ export -p && printf 'cd %q\nexec' "$PWD" && printf ' %q' "${@:2}" && echo ' "$@"'; } >"$UPKEEP_QUEUE/$name"
+	exit
+fi
+
+logs=${CARGO_TARGET_DIR:-$here/../target}/test-logs
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'kill $(cat "$work"/*.pid 2>/dev/null) $(jobs -p) 2>/dev/null; exit 130' INT TERM HUP
+export UPKEEP_QUEUE=$work/queue UPKEEP_SKIPPED=$work/skipped
+mkdir -p "$UPKEEP_QUEUE" "$logs"
+: >"$UPKEEP_SKIPPED"
+cores=$(getconf _NPROCESSORS_ONLN)
+
+run() { # program, threads
+	local name=${1%-*} log=$logs/$1.log result
+	local threads=${RUST_TEST_THREADS:-$(($2 > cores ? $2 : cores))}
+	# libtest prints times only with an unstable option. The variable allows it, and no compiler gets it.
+	echo "export RUST_TEST_THREADS=$threads RUSTC_BOOTSTRAP=1" | cat - "$work/$1" >"$work/$1.sh"
+	# A test that hangs fails, and the other programs still run.
+	timeout --foreground --verbose 30m bash "$work/$1.sh" -Zunstable-options --report-time >"$log" 2>&1 </dev/null &
+	echo $! >"$work/$1.pid"
+	if wait $!; then
+		result=$(grep '^test result' "$log" || true)
+		[[ $result == *" 0 passed"* ]] || printf '%-20s %s\n' "$name" "$result"
+	else
+		echo "$name" >>"$work/failed"
+		grep -vE '\.\.\. (ok|ignored)' "$log" || true
+	fi
+	rm "$work/$1.pid"
+}
+
+# Runs programs one after another. Each argument is the pattern of a name, and the number of threads.
+lane() {
+	local entry program
+	for entry in "$@"; do
+		for program in "$UPKEEP_QUEUE"/${entry%:*}-*; do
+			mv "$program" "$work/" 2>/dev/null || continue
+			run "${program##*/}" "${entry#*:}"
+		done
+	done
+}
+
+report_skips() {
+	[ -s "$UPKEEP_SKIPPED" ] || return 0
 	echo "Warning: tests that were skipped, completely or in part: $(cut -f 1 "$UPKEEP_SKIPPED" | sort -u | wc -l)"
 	sort -u "$UPKEEP_SKIPPED" | cut -f 2 | sort | uniq -c
-fi >&2
-exit $code
+	if [ -n "${CI:-}" ] && grep -vEf <(grep '^[^#]' "$here/skips.txt") "$UPKEEP_SKIPPED"; then
+		echo "error: CI is set, and tests/skips.txt does not list the skips above"
+		return 1
+	fi
+}
+
+runner="target.'cfg(unix)'.runner = ['$here/run.sh', '--save']"
+"${CARGO:-cargo}" test --locked --workspace --no-fail-fast --config "$runner" "$@"
+rm -f "$logs"/*.log
+if [ "${RUST_TEST_THREADS:-}" != 1 ]; then
+	lane evacuate:10 &
+	lane finalize:16 docs:8 &
+	wait
+	lane cni_purge:4 &
+	lane shared:6 bed:6 krew:8 &
+	wait
+fi
+# Alone: on a busy machine, etcd-status rightly reports slow members.
+lane etcd_status:5 '*:4' &
+wait
+
+echo "The tests took $((SECONDS / 60)) min $((SECONDS % 60)) s."
+report_skips >&2
+[ ! -e "$work/failed" ] || { echo "error: tests failed in: $(xargs <"$work/failed")" >&2 && exit 1; }

@@ -28,17 +28,22 @@ jobs:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           persist-credentials: false
-      - run: rustup toolchain install $RUST --profile minimal --component rustfmt,clippy && rustup default $RUST
+      - run: rustup toolchain install "$RUST" --profile minimal --component rustfmt,clippy && rustup default "$RUST"
       - run: make lint
 
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
+    # Tests with hosts need root, Debian, namespaces and cgroups. With CI set, a skipped test fails the run.
+    container:
+      image: rust:1.95.0-bookworm@sha256:6258907abe69656e41cd992e0b705cdcfabcbbe3db374f92ed2d47121282d4a1
+      options: --privileged --cgroupns=host --init --tmpfs /tmp:exec,dev,suid
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           persist-credentials: false
-      - run: rustup toolchain install $RUST --profile minimal && rustup default $RUST
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
           go-version: "1.26"
@@ -49,7 +54,7 @@ jobs:
           path: target/testbed
           key: testbed-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('tests/testbed/**/go.sum', 'tests/testbed/**/go.mod', 'tests/testbed/build.sh') }}
           restore-keys: testbed-${{ runner.os }}-${{ runner.arch }}-
-      - run: make test
+      - run: make test-all
       - run: make demo
 
   dist:
@@ -60,7 +65,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - run: rustup toolchain install $RUST --profile minimal && rustup default $RUST
+      - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - run: sudo apt-get update && sudo apt-get install -y musl-tools gcc-aarch64-linux-gnu gcc-mingw-w64-x86-64 qemu-user
       - run: make dist
 
@@ -81,6 +86,6 @@ jobs:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           persist-credentials: false
-      - uses: EmbarkStudios/cargo-deny-action@34899fc7ba81ca6268d5947a7a16b4649013fea1 # v2.0.11
+      - uses: EmbarkStudios/cargo-deny-action@76cd80eb775d7bbbd2d80292136d74d39e1b4918 # v2.0.14
         with:
           rust-version: "1.89.0"

@@ -14,24 +14,29 @@ env:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
+    # Tests with hosts need root, Debian, namespaces and cgroups. With CI set, a skipped test fails the run.
+    container:
+      image: rust:1.95.0-bookworm@sha256:6258907abe69656e41cd992e0b705cdcfabcbbe3db374f92ed2d47121282d4a1
+      options: --privileged --cgroupns=host --init --tmpfs /tmp:exec,dev,suid
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           fetch-depth: 0
           persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: The tag is the version, has notes, and is on main
         run: |
           grep -qx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
           grep -q "^## ${GITHUB_REF_NAME#v} " CHANGELOG.md
           git merge-base --is-ancestor HEAD origin/main
-      - run: rustup toolchain install $RUST --profile minimal --component rustfmt,clippy && rustup default $RUST
+      - run: rustup toolchain install "$RUST" --profile minimal --component rustfmt,clippy && rustup default "$RUST"
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
           go-version: "1.26"
           cache: false
       - run: make lint
-      - run: make test
+      - run: make test-all
 
   # In an image, so that everybody can have the same compilers. A tag can be moved; a digest cannot.
   linux-windows:
@@ -71,7 +76,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - run: rustup toolchain install $RUST --profile minimal && rustup default $RUST
+      - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - run: cargo run --locked -p release -- dist --platform darwin/amd64 --platform darwin/arm64
       - id: sums
         run: echo "sums=$(cd dist && shasum -a 256 kubectl-* | base64 | tr -d '\n')" >> "$GITHUB_OUTPUT"
@@ -91,7 +96,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - run: rustup toolchain install $RUST --profile minimal && rustup default $RUST
+      - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
           go-version: "1.26"
@@ -193,6 +198,6 @@ jobs:
         with:
           name: krew
           path: .krew
-      - uses: rajatjindal/krew-release-bot@002252e19cf1c35b9b0e1b37ce66b5f44aae2203 # its image is v0.0.50
+      - uses: rajatjindal/krew-release-bot@c970b8a8f6dbc2f2285a26e3ae160903b87002c3 # v0.0.51
         with:
           krew_template_file: .krew/${{ matrix.plugin }}.yaml

@@ -36,6 +36,7 @@ done
 {
 	find /run/calico /run/cilium /run/flannel /run/nodeagent /var/lib/calico /var/lib/cilium /var/log/calico
 	# All CNIs share these folders.
-	find /etc/cni /etc/sysctl.d /opt/cni /sys/fs/bpf /var/lib/cni ! -type d -printf '%p %s %M %u\n'
+	# The kernel creates the files *.debug with each BPF file system, which tc and bpftool mount by themselves.
+	find /etc/cni /etc/sysctl.d /opt/cni /sys/fs/bpf /var/lib/cni ! -type d ! -path '/sys/fs/bpf/*.debug' -printf '%p %s %M %u\n'
 	find /etc/cni /etc/sysctl.d /var/lib/cni -type f -exec sha256sum {} +
 } 2>/dev/null | sort

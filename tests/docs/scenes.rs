@@ -25,6 +25,7 @@ pub fn three_nodes() -> Cluster {
     ns.node(Node::new("node-3"));
     ns.wait_pods_ready(7);
     ns.wait_pdb_allows("web", 1);
+    drop(ns);
     cluster
 }
 

@@ -169,8 +169,12 @@ fn left_behind(dir: &Path) -> Vec<String> {
             .filter(|line| line.contains("v-cp"))
             .map(|line| format!("link {line}")),
     );
-    for hierarchy in std::fs::read_dir("/sys/fs/cgroup").unwrap().flatten() {
-        let below = std::fs::read_dir(hierarchy.path()).into_iter().flatten().flatten();
+    let of_v1 = std::fs::read_dir("/sys/fs/cgroup")
+        .unwrap()
+        .flatten()
+        .map(|entry| entry.path());
+    for hierarchy in of_v1.chain(["/sys/fs/cgroup".into()]) {
+        let below = std::fs::read_dir(hierarchy).into_iter().flatten().flatten();
         // Their names contain the ID of the process that deletes them.
         let ours = below.filter(|entry| {
             let name = entry.file_name().into_string().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The failures in the notes of an operations team, by their numbers there: 2.1 to 2.4, 2.6 and 2.7. With `--ssh`, the
+//! Failures of control plane nodes: moved manifests, copied certificates, a lost quorum. With `--ssh`, the
 //! plugin names the reason and the next command, also while no API server works. The tests run these commands.
 //!
 //! There is one test, because the cluster takes a minute to start. If it fails, its output names the case.

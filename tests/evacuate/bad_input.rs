@@ -506,11 +506,7 @@ fn bad_servers() {
             "{case}: {}",
             ran.text()
         );
-        assert!(
-            ran.took < testsupport::stretched(Duration::from_secs(5)),
-            "{case}: {:?}",
-            ran.took
-        );
+        testsupport::timed(ran.took, Duration::from_secs(5));
         said += &format!("# {case}\n{}", ran.text());
     }
     assert_text!(said, @r#"

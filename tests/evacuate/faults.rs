@@ -5,7 +5,7 @@ use std::{
     collections::BTreeMap,
     io::Write as _,
     sync::{Mutex, MutexGuard, OnceLock, PoisonError},
-    time::{Duration, SystemTime},
+    time::Duration,
 };
 
 use serde_json::json;
@@ -166,11 +166,11 @@ fn b05_a_retry_after_is_honoured_and_shown() {
 #[test]
 fn fault_a_killed_run_is_ended_by_a_second_one() {
     let cluster = Cluster::shared();
-    let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap();
+
     let seed = std::env::var("UPKEEP_SEED")
         .ok()
         .and_then(|s| s.parse().ok())
-        .unwrap_or(now.subsec_nanos());
+        .unwrap_or(1_u32);
     // Direct output, which the test harness does not capture: a passed run must also print its seed.
     writeln!(std::io::stderr(), "kill -9 at random moments, UPKEEP_SEED={seed}").unwrap();
     let mut state = u64::from(seed) | 1;

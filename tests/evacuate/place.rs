@@ -191,6 +191,11 @@ pub fn transcript(cluster: &Cluster, lines: &[&[&str]]) -> String {
 /// [`scene::filters`], and the names of pods of workloads without a Deployment.
 pub fn filters() -> Vec<(&'static str, &'static str)> {
     let mut filters = scene::filters();
+    // This warning appears only if the Job controller is slow to remove its finalizer.
+    filters.push((
+        r"(?m)^Warning: .*finalizer batch\.kubernetes\.io/job-tracking.*\n( +hint: .*\n)?",
+        "",
+    ));
     // Before the next filter, because the name of the folder ends with a process ID.
     filters.push((r"/\S+/kubectl-upkeep/evacuate/[^\s/]+/[-0-9TZ]+", "SAVED"));
     filters.push((r"-[bcdfghjklmnpqrstvwxz2456789]{5}\b", "-HASH"));

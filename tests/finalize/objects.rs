@@ -210,7 +210,7 @@ fn an_object_with_a_thousand_finalizers() {
     namespace/thousand has been Terminating for TIME: 20 causes hold it
     Note: finalize checks at most 20 finalizers of an object at a time; not checked yet: 980 more of configmap thousand/held
     ");
-    assert!(ran.took < stretched(Duration::from_secs(3)), "{:?}", ran.took);
+    testsupport::timed(ran.took, Duration::from_secs(3));
     let ran = scene.finalize(&["--force-up-to=strip", "--timeout=3s"]).expect(5);
     assert!(ran.took < stretched(Duration::from_secs(8)), "{:?}", ran.took);
     kubectl(

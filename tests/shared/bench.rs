@@ -27,7 +27,7 @@ pub fn probe_path() -> PathBuf {
         // cargo sets these for a test. The build script of ring watches them, so everything above ring would be compiled again, now
         // and by the next `cargo test`.
         let is_of_test = |name: &str| {
-            ["CARGO_MANIFEST_", "CARGO_PKG_", "OUT_DIR"]
+            ["CARGO_MANIFEST_", "CARGO_PKG_", "OUT_DIR", "RUSTC_BOOTSTRAP"]
                 .iter()
                 .any(|start| name.starts_with(start))
         };

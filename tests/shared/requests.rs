@@ -46,11 +46,7 @@ async fn a_blocked_eviction_is_sent_once() {
     let mark = cluster.audit().mark();
     let started = std::time::Instant::now();
     let refused = evict(&pods, &pod, &uid_of(&ns, &pod), 0).await.unwrap_err();
-    assert!(
-        started.elapsed() < std::time::Duration::from_secs(2),
-        "{:?}",
-        started.elapsed()
-    );
+    testsupport::timed(started.elapsed(), std::time::Duration::from_secs(2));
     let status = error::status(&refused).unwrap();
     assert_eq!((status.code, status.reason.as_str()), (429, "TooManyRequests"));
     assert!(!error::is_transient(&refused), "a budget is an answer");

@@ -7,8 +7,11 @@
 #
 #   TESTBED_FORCE_BUILD=1   build all programs, even if they are installed
 #
-# `build.sh gate` builds only the programs for `make gate`: etcdctl, and the releases of etcd before and after each change of
-# its rules.
+# Without an argument, it builds what `make test` needs. An argument chooses another part:
+#
+#   control-plane, etcd, nodes   the three parts of `make demo`; only `nodes` installs packages
+#   kubeadm                      the hosts of the kubeadm cluster
+#   gate                         the releases of etcd before and after each change of its rules
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -21,6 +24,10 @@ kube=v1.36.3
 kube_flags="-s -w -X k8s.io/component-base/version.gitVersion=$kube"
 kube_flags+=" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=36"
 kube_flags+=" -X k8s.io/client-go/pkg/version.gitVersion=$kube"
+
+cni=github.com/containernetworking/plugins/plugins
+containerd=github.com/containerd/containerd/v2/cmd
+calico=github.com/projectcalico/calico
 
 # program | module folder | package | linker flags | text in the version output of a suitable installed program | build tags
 # The build tag `cgo` enables cgo. With `incomplete`, go adds to the module files what they lack.
@@ -37,13 +44,7 @@ programs=(
 	"kubectl|kubernetes|k8s.io/kubernetes/cmd/kubectl|$kube_flags|Client Version: v1.36."
 	"krew|krew|sigs.k8s.io/krew/cmd/krew|-s -w|GitTag v0.5."
 	"validate-krew-manifest|krew|sigs.k8s.io/krew/cmd/validate-krew-manifest|-s -w|no version"
-)
-
-# Additional programs for hosts (tests/testbed/hosts). They see only /usr of this machine, so that installed ones do not count.
-cni=github.com/containernetworking/plugins/plugins
-containerd=github.com/containerd/containerd/v2/cmd
-calico=github.com/projectcalico/calico
-node_programs=(
+	# Hosts (tests/testbed/hosts) see only /usr of this machine, so that installed programs do not count.
 	"containerd|containerd|$containerd/containerd|-s -w|no version|no_btrfs,no_zfs"
 	"crictl|crictl|sigs.k8s.io/cri-tools/cmd/crictl|-s -w|no version"
 	"cni-bandwidth|cni|$cni/meta/bandwidth|-s -w|no version"
@@ -53,23 +54,20 @@ node_programs=(
 	"cni-portmap|cni|$cni/meta/portmap|-s -w|no version"
 	"calico|calico|$calico/cni-plugin/cmd/calico|-s -w|no version|incomplete"
 	"calico-felix|calico|$calico/felix/cmd/calico-felix|-s -w|no version|incomplete"
-)
-
-# Additional programs for the hosts of the kubeadm cluster (tests/testbed/kubeadm).
-host_programs=(
 	"kubelet|kubernetes|k8s.io/kubernetes/cmd/kubelet|$kube_flags|Kubernetes v1.36."
 	"kubeadm|kubernetes|k8s.io/kubernetes/cmd/kubeadm|$kube_flags|v1.36."
 	"kube-proxy|kubernetes|k8s.io/kubernetes/cmd/kube-proxy|$kube_flags|Kubernetes v1.36."
 	"containerd-shim-runc-v2|containerd|$containerd/containerd-shim-runc-v2|-s -w|no version|no_btrfs,no_zfs"
 	"ctr|containerd|$containerd/ctr|-s -w|no version|no_btrfs,no_zfs"
 	"runc|runc|github.com/opencontainers/runc|-s -w|no version|cgo,seccomp"
-)
-
-# Additional programs for `make gate`: releases before a change of the rules, and the first release of 3.7.
-gate_programs=(
 	"etcd-3.5.21|etcd-3.5.21|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.5.21"
 	"etcd-3.7.0|etcd-3.7.0|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.7.0"
 )
+
+control_plane="etcd kwok kube-apiserver kube-controller-manager kube-scheduler kubectl"
+etcds="etcd etcdctl etcd-3.5 etcd-3.6.5 etcd-3.7"
+cni_plugins="cni-bandwidth cni-host-local cni-loopback cni-portmap"
+nodes="containerd containerd-shim-runc-v2 ctr crictl runc kubelet calico calico-felix $cni_plugins"
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
 die() {
@@ -143,8 +141,9 @@ build() { # name, folder, package, flags, target, tags
 		mkdir -p "$module"
 		cp "$here/$2"/go.* "$module/"
 	fi
-	(cd "$module" && CGO_ENABLED=$cgo GOFLAGS="-mod=$mod -buildvcs=false" \
-		go build -trimpath -tags "$6" -ldflags "$4" -o "$part" "$3") >"$log" 2>&1 &
+	# The compiler is faster with fewer garbage collections, and without the debug information that the linker drops.
+	(cd "$module" && CGO_ENABLED=$cgo GOGC=400 GOFLAGS="-mod=$mod -buildvcs=false" \
+		go build -trimpath -gcflags=all=-dwarf=false -tags "$6" -ldflags "$4" -o "$part" "$3") >"$log" 2>&1 &
 	local pid=$!
 	trap 'kill "$pid" 2>/dev/null || true; rm -f "$part" "$log"; exit 130' INT TERM HUP
 	while kill -0 "$pid" 2>/dev/null; do
@@ -190,6 +189,7 @@ install_tool() { # program, package, what the tests use it for
 install_sshd() {
 	[ "$(id -u)" -eq 0 ] && ! command -v sshd >/dev/null && command -v apt-get >/dev/null || return 0
 	# With this file, Debian does not start sshd for the machine itself.
+	say "creating /etc/ssh/sshd_not_to_be_run, so that this machine itself accepts no SSH connections"
 	mkdir -p /etc/ssh
 	touch /etc/ssh/sshd_not_to_be_run
 	install_tool sshd openssh-server "connect to hosts"
@@ -217,63 +217,80 @@ unpack() { # name with the release, package, path in the package
 	ln -sfn "../${target#"$bed/"}/$3" "$bin/$1"
 }
 
-# Whether this machine can run the hosts of the kubeadm cluster. If not, prints the reason.
-hosts_can_be_had() {
-	local out="tests on a kubeadm cluster are skipped"
-	[ "$(id -u)" -eq 0 ] || { say "$out: they need root"; return 1; }
-	[ "$(uname -m)" = x86_64 ] || { say "$out: they need x86_64"; return 1; }
-	[ -d /sys/fs/cgroup/memory ] || { say "$out: they need cgroup v1"; return 1; }
-	{ command -v mmdebstrap && command -v gcc && command -v ip && pkg-config --exists libseccomp; } >/dev/null 2>&1 ||
-		install mmdebstrap gcc libc6-dev iproute2 pkg-config libseccomp-dev ||
-		{ say "warning: $out: cannot install mmdebstrap, gcc, iproute2 and libseccomp-dev"; return 1; }
+# Installs the tools of hosts with kubelets. Fails if this machine cannot run them.
+prepare_nodes() {
+	[ "$(id -u) $(uname -m)" = "0 x86_64" ] || { say "hosts with kubelets need root and x86_64" && return 1; }
+	{ command -v gcc && pkg-config --exists libseccomp; } >/dev/null 2>&1 || install gcc libc6-dev pkg-config libseccomp-dev ||
+		{ say "warning: hosts with kubelets need gcc and libseccomp-dev" && return 1; }
+	[ "$(cat /proc/sys/fs/inotify/max_user_instances)" -ge 2048 ] ||
+		say "kubelets will raise fs.inotify.max_user_instances to 2048, until the next boot"
+	[ ! -e /sys/fs/cgroup/cgroup.controllers ] || cmp -s /sys/fs/cgroup/cgroup.{controllers,subtree_control} ||
+		say "kubelets will enable all controllers of cgroup v2, until the next boot"
 }
 
-case ${1:-} in
-'' | gate) ;;
-*) die "unknown argument: $1" "usage: build.sh [gate]" ;;
-esac
-
-mkdir -p "$store" "$bin"
-install_tool nft nftables "cut links between etcd members"
-install_tool strace strace "slow down the disks of etcd members"
-if [ "${1:-}" != gate ]; then
+prepare_hosts() {
 	install_sshd
 	install_tool ssh openssh-client "connect to hosts"
 	install_tool sudo sudo "connect to hosts"
 	install_tool ip iproute2 "connect to hosts"
+	install_tool pgrep procps "connect to hosts"
+	install_tool nft nftables "need a CNI on hosts"
 	install_tool iptables-nft iptables "need a CNI on hosts"
 	install_tool ipset ipset "need a CNI on hosts"
+}
+
+prepare_etcd_faults() {
+	install_tool nft nftables "cut links between etcd members"
+	install_tool strace strace "slow down the disks of etcd members"
+}
+
+part=${1:-test}
+chosen=
+case $part in
+control-plane) chosen=$control_plane ;;
+etcd) chosen="etcd etcdctl" ;;
+nodes)
+	prepare_hosts
+	! prepare_nodes || chosen=$nodes
+	;;
+gate)
+	prepare_etcd_faults
+	chosen="$etcds etcd-3.5.21 etcd-3.7.0"
+	;;
+test | kubeadm)
+	prepare_hosts
+	prepare_etcd_faults
 	install_tool busybox busybox "run the scripts for nodes with its shell"
-fi
-hosts=
-takes="the first build takes 15 to 20 minutes on 2 cores"
-if [ "${1:-}" = gate ]; then
-	etcds=()
-	for program in "${programs[@]}"; do
-		[[ $program != etcd* ]] || etcds+=("$program")
-	done
-	programs=("${etcds[@]}" "${gate_programs[@]}")
-	takes="each takes less than a minute"
-	min_free_mib=1024
-elif [ "$(id -u)" -eq 0 ]; then
-	programs+=("${node_programs[@]}")
-	min_free_mib=$((min_free_mib + 1024))
-fi
-if [ "${1:-}" != gate ] && hosts_can_be_had; then
-	hosts=yes
-	programs+=("${host_programs[@]}")
-	min_free_mib=$((min_free_mib + 2048))
-fi
+	chosen="$control_plane $etcds krew validate-krew-manifest"
+	[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl calico calico-felix cni-bridge $cni_plugins"
+	if prepare_nodes; then
+		chosen+=" $nodes"
+		[ "$part" = test ] || chosen+=" kubeadm kube-proxy"
+	fi
+	;;
+*) die "unknown argument: $part" "usage: build.sh [control-plane|etcd|nodes|kubeadm|gate]" ;;
+esac
+is_chosen() { [[ " $chosen " == *" $1 "* ]]; }
+
+mkdir -p "$store" "$bin"
 # Only one run builds at a time, so that two terminals do not build the same program twice.
 exec 9>"$bed/lock"
 flock -n 9 || { say "waiting for another build"; flock 9; }
-[ "${1:-}" = gate ] || unpack etcd-3.4 etcd-server usr/bin/etcd
-# A folder with several programs.
-[ -z "$hosts" ] || unpack containerd-1.6 containerd usr/bin
+if [ "$part" = test ]; then
+	unpack etcd-3.4 etcd-server usr/bin/etcd
+	# A folder with several programs.
+	! is_chosen kubelet || unpack containerd-1.6 containerd usr/bin
+fi
+if is_chosen kubelet && [ ! -e "$bin/pause.tar" ]; then
+	mkdir -p "$bed/pause"
+	gcc -static -Os -s -o "$bed/pause/pause" "$here/kubeadm/files/pause.c"
+	"$here/archive.sh" docker.io/library/pause:latest /pause "$bed/pause" "$bin/pause.tar"
+fi
 
 missing=()
 for program in "${programs[@]}"; do
 	IFS='|' read -r name folder package flags wanted tags <<<"$program"
+	is_chosen "$name" || continue
 	target=$store/$name-$(hash_of "$folder" "$flags" "$tags")/$name
 	if [ -x "$target" ] && [ -z "${TESTBED_FORCE_BUILD:-}" ]; then
 		touch "${target%/*}"
@@ -289,7 +306,7 @@ done
 if [ ${#missing[@]} -gt 0 ]; then
 	need_go
 	need_space
-	say "building ${#missing[@]} of ${#programs[@]} programs; $takes"
+	say "building ${#missing[@]} programs from source, once"
 	number=0
 	for program in "${missing[@]}"; do
 		IFS='|' read -r name folder package flags target tags <<<"$program"
@@ -301,7 +318,8 @@ if [ ${#missing[@]} -gt 0 ]; then
 	say "all servers are in $bin"
 fi
 
-if [ -n "$hosts" ]; then
+if is_chosen kubeadm; then
+	install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
 	if image=$("$here/kubeadm/image.sh" "$bin" "$store"); then
 		ln -sfn "${image#"$bed/"}" "$bed/kubeadm-host"
 	else

@@ -25,7 +25,8 @@ map() {
 # cgroups FOLDER: mounts the cgroups of this machine, read-only, so that an error cannot delete them.
 cgroups() {
 	mkdir -p "$1"
-	mount -t cgroup2 cgroup2 "$1"
+	# In the first cgroup namespace, a mount would reset the options of the whole machine.
+	unshare --cgroup mount -t cgroup2 cgroup2 "$1"
 	mount -o remount,bind,ro "$1"
 }
 

@@ -254,13 +254,8 @@ fn b13_a_second_ctrl_c_leaves_at_once() {
     );
     live.signal("INT");
     let began = std::time::Instant::now();
-    let ran = live.finish().expect(130);
-    assert!(
-        began.elapsed() < Duration::from_millis(800),
-        "{:?}: {}",
-        began.elapsed(),
-        ran.text()
-    );
+    live.finish().expect(130);
+    testsupport::timed(began.elapsed(), Duration::from_millis(800));
 }
 
 #[test]

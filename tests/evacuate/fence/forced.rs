@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, Live, Shape, stretched, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Live, Shape, wait_for};
 
 use super::kit::*;
 use crate::{
@@ -35,7 +35,7 @@ fn b17_the_pods_of_a_machine_that_is_off_are_replaced() {
     );
     let ran = evacuate(ns.cluster(), &[&a, "--powered-off"]).expect(0);
     // evacuate watches the Lease for 11 seconds. The pod garbage collector runs every 20 seconds.
-    assert!(ran.took < stretched(Duration::from_secs(50)), "{:?}", ran.took);
+    testsupport::timed(ran.took, Duration::from_secs(50));
     assert_eq!(ns.pods_on(&a), [""; 0], "{}", ran.text());
     assert_lifted(ns.cluster(), &a, &ran.text());
     assert!(is_cordoned(ns.cluster(), &a));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, Live, Rule, stretched, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Live, Rule, wait_for};
 
 use super::kit::*;
 use crate::scene;
@@ -42,11 +42,7 @@ fn fence_is_lifted_when_the_node_comes_back() {
     let live = dead.tainted(&["--powered-off"]);
     set_ready(dead.ns.cluster(), &dead.node, "True");
     let ran = live.finish().expect(4);
-    assert!(
-        ran.took < stretched(Duration::from_secs(4)),
-        "it was noticed late: {:?}",
-        ran.took
-    );
+    testsupport::timed(ran.took, Duration::from_secs(4));
     dead.assert_lifted(&ran.text());
     assert_run!(ran, @r#"
     node/fence-back-a cordoned

@@ -263,13 +263,7 @@ fn r10_after_the_duration_as_usual() {
     assert_eq!(document["nodes"][0]["left"], 1);
     assert_eq!(place.requests().len(), 0, "{}", ran.text());
 
-    let mut ran = place.evacuate(&["--wait-jobs=3s"]).expect(0);
-    // A warning if the Job controller is slow to remove its finalizer.
-    ran.stderr = ran
-        .stderr
-        .lines()
-        .filter(|line| !line.contains("finalize"))
-        .fold(String::new(), |text, line| text + line + "\n");
+    let ran = place.evacuate(&["--wait-jobs=3s"]).expect(0);
     assert_run!(wherever(&ran), @"
     node/r10d-a already cordoned
     evicting pod r10d/endless-HASH

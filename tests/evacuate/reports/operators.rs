@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use testsupport::{DEFAULT_TIMEOUT, Live, Shape, stretched, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Live, Shape, wait_for};
 
 use crate::{
     kit,
@@ -69,7 +69,7 @@ fn after_the_cordon(live: &mut Live, place: &Place) {
 fn ends_at_once(live: Live, place: &Place, acted: Instant) -> kit::Ran {
     let ran = live.finish().expect(0);
     let took = acted.elapsed();
-    assert!(took < stretched(Duration::from_secs(3)), "{took:?}: {}", ran.text());
+    testsupport::timed(took, Duration::from_secs(3));
     let moves: Vec<String> = place.moves().into_iter().filter(|m| !m.ends_with("429")).collect();
     assert_eq!(moves, ["evict pg-1 201"], "{}", ran.text());
     ran

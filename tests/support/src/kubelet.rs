@@ -11,7 +11,6 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::hosts::{Hosts, TestHost};
-use crate::kubeadm::Kubeadm;
 use crate::live::Live;
 use crate::uplink;
 use crate::wait::{DEFAULT_TIMEOUT, wait_for};
@@ -33,7 +32,7 @@ const PLUGINS: [&str; 4] = ["bandwidth", "host-local", "loopback", "portmap"];
 
 /// Kills all processes of a cgroup, and deletes it. It succeeds if nothing is left.
 const END: &str = r#"
-groups=$(find /sys/fs/cgroup/*/"$0" -depth -type d)
+groups=$(find /sys/fs/cgroup/"$0" /sys/fs/cgroup/*/"$0" -depth -type d)
 [ -n "$groups" ] || exit 0
 for group in $groups; do cat "$group/cgroup.procs"; done | sort -u | xargs -r kill -KILL
 rmdir $groups"#;
@@ -63,8 +62,8 @@ impl<'a> Kubelet<'a> {
 
     /// Why this machine cannot run kubelets on hosts with these tools.
     pub fn obstacle(tools: &[&str]) -> Option<String> {
-        // The container runtime and its image are those of the kubeadm cluster.
-        Hosts::obstacle(tools).or_else(|| Kubeadm::available().err())
+        let mut needed = PROGRAMS.into_iter().chain(["pause.tar"]);
+        Hosts::obstacle(tools).or_else(|| needed.find_map(|name| Some(crate::program(name).err()?.to_string())))
     }
 
     /// Starts a kubelet and containerd on each host. Each registers a node with the name of the host, which is not Ready
@@ -89,7 +88,12 @@ impl<'a> Kubelet<'a> {
         let group = format!("upkeep-hosts-{}", host.ip);
         // A killed test has left empty cgroups.
         end(&group);
-        let session = uplink::run(cluster, hosts, host, &format!("sh {SCRIPT} {group} {}", host.ip));
+        let session = uplink::run(
+            cluster,
+            hosts,
+            host,
+            &format!("sh {SCRIPT} {group} {} {}", host.ip, cgroup_v2().unwrap_or_default()),
+        );
         Self { host, group, session }
     }
 
@@ -132,4 +136,11 @@ fn log_in(cluster: &Cluster, host: &TestHost) {
         "client-key-data": STANDARD.encode(fs::read(pair.key).unwrap()),
     });
     uplink::log_in(cluster, host, "/etc/kubernetes/kubelet.conf", &user, &credentials);
+}
+
+/// The mount options of cgroup v2, if it is the only hierarchy of this machine.
+pub fn cgroup_v2() -> Option<String> {
+    let mounts = fs::read_to_string("/proc/mounts").ok()?;
+    let (_, rest) = mounts.split_once(" /sys/fs/cgroup cgroup2 ")?;
+    rest.split(' ').next().map(str::to_owned)
 }

@@ -241,3 +241,25 @@ impl<'a> Ns<'a> {
         self.cluster.scale(kind, &self.name, name, replicas);
     }
 }
+
+/// Nodes and pods that stay in the shared cluster renew Leases, and each later evacuation lists them.
+impl Drop for Ns<'_> {
+    fn drop(&mut self) {
+        const KINDS: [&str; 8] = [
+            "apps/v1/Deployment",
+            "apps/v1/StatefulSet",
+            "apps/v1/DaemonSet",
+            "apps/v1/ReplicaSet",
+            "batch/v1/Job",
+            "v1/ReplicationController",
+            "policy/v1/PodDisruptionBudget",
+            "v1/Pod",
+        ];
+        if self.cluster.is_shared() && !std::thread::panicking() {
+            for kind in KINDS {
+                self.cluster.discard(kind, &self.name, "");
+            }
+            self.cluster.discard("v1/Node", "", &format!("{GROUP}={}", self.name));
+        }
+    }
+}

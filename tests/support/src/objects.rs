@@ -107,6 +107,16 @@ impl Cluster {
         }
     }
 
+    /// Deletes objects without a grace period. Those that a policy or webhook of their test protects stay.
+    pub(crate) fn discard(&self, kind: &str, namespace: &str, selector: &str) {
+        let api = self.api(kind, namespace);
+        let (how, which) = (
+            DeleteParams::background().grace_period(0),
+            ListParams::default().labels(selector),
+        );
+        let _ = self.block_on(async { api.delete_collection(&how, &which).await });
+    }
+
     fn api_of(&self, object: &DynamicObject) -> Api<DynamicObject> {
         let types = object
             .types

@@ -77,3 +77,16 @@ fn work() {
         left -= 1;
     }
 }
+
+/// A limit that measures speed. Only `make bench` checks it, which runs the tests of `tests/timed.txt` one at a time.
+#[track_caller]
+pub fn timed(took: Duration, limit: Duration) {
+    let thread = std::thread::current();
+    let test = thread.name().unwrap_or_default();
+    let is_listed = include_str!("../../timed.txt").lines().any(|line| test.contains(line));
+    assert!(is_listed, "add {test} to tests/timed.txt");
+    if std::env::var_os("UPKEEP_TIMED").is_some() {
+        eprintln!("took {took:.2?}, limit {limit:?}");
+        assert!(took < limit);
+    }
+}

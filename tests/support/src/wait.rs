@@ -17,6 +17,7 @@ pub fn wait_for<T>(what: impl Display, timeout: Duration, mut condition: impl Fn
             started.elapsed() < timeout,
             "timed out after {timeout:?} waiting for {what}"
         );
-        std::thread::sleep(Duration::from_millis(50));
+        // Many conditions run a program. Without longer pauses, they take the cores from the servers that they wait for.
+        std::thread::sleep((started.elapsed() / 8).clamp(Duration::from_millis(50), Duration::from_millis(500)));
     }
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The tests of `make test-kernels`. Runs in another kernel.
 #
-#   tests.sh SHARED CNI_PURGE NAME...     two test programs; NAME is a function below, or a test of SHARED with hosts
+#   tests.sh SHARED CNI_PURGE BED NAME...     three test programs; NAME is a function below, or a test of SHARED with hosts
 #
 # Prints the exit code of each test: `result NAME 0`.
 set -uo pipefail
@@ -38,15 +38,25 @@ calico() {
 	[ -z "$(grep skipped /run/calico | grep -v ' lacks wireguard$')" ]
 }
 
+# This kernel has only cgroup v2.
+kubelet() {
+	"$bed" --ignored kubelet:: --nocapture 2>&1 | tee /run/kubelet
+	grep -q ' 1 passed' /run/kubelet
+	! grep skipped /run/kubelet
+}
+
 # Each test creates a link to its hosts (tests/testbed/hosts). Packets to them arrive late, and some get lost.
 slow_down_hosts() {
 	ip -oneline monitor link | while read -r _ name _; do
-		[[ $name == upkeep-hosts* ]] && tc qdisc replace dev "${name%%[@:]*}" root netem delay 100ms loss 2% && touch /run/slow
+		[[ -e /run/slow-down && $name == upkeep-hosts* ]] &&
+			tc qdisc replace dev "${name%%[@:]*}" root netem delay 100ms loss 2% && touch /run/slow
 	done
 }
 
 with_slow_hosts() {
 	rm -f /run/slow
+	touch /run/slow-down
+	trap 'rm /run/slow-down' EXIT
 	"$shared" --exact "$1" --nocapture
 	# A test also passes if it cannot start hosts, or if its name is unknown.
 	[ -e /run/slow ]
@@ -54,8 +64,9 @@ with_slow_hosts() {
 
 shared=$1
 cni_purge=$2
+bed=$3
 slow_down_hosts &
-for name in "${@:3}"; do
+for name in "${@:4}"; do
 	(
 		set -e # This has no effect in conditions.
 		if declare -F "$name" >/dev/null; then "$name"; else with_slow_hosts "$name"; fi

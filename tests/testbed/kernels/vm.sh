@@ -17,7 +17,7 @@ if [ "$1" = uml ]; then
 		root=/dev/root rootfstype=hostfs rootflags=/ ro "init=$here/init.sh" "${variables[@]}")
 else
 	# Without KVM, because that does not work on all machines.
-	run=(qemu-system-x86_64 -accel tcg -cpu max -m 1024 -nographic -vga none -nic none -no-reboot
+	run=(qemu-system-x86_64 -accel tcg -cpu max -smp 2 -m 4096 -nographic -vga none -nic none -no-reboot
 		-virtfs "local,path=/,mount_tag=host,security_model=none,readonly=on,multidevs=remap"
 		-kernel "$(echo "$image"/boot/vmlinuz-*)" -initrd "$image/initramfs.cpio"
 		-append "console=ttyS0 quiet panic=-1 mitigations=off ${variables[*]}")

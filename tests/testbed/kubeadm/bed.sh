@@ -18,7 +18,7 @@ die() {
 
 remove_cgroups() { # name; keeps cgroups that still have processes
 	local hierarchy
-	for hierarchy in /sys/fs/cgroup/*/; do
+	for hierarchy in /sys/fs/cgroup/ /sys/fs/cgroup/*/; do
 		[ ! -d "$hierarchy$1" ] || find "$hierarchy$1" -depth -type d -exec rmdir {} \; 2>/dev/null || true
 	done
 }
@@ -30,7 +30,7 @@ remove_leftovers() { # folder of all runs
 		[ -e "$lock" ] && flock -n "$lock" true || continue
 		if [ -n "$(find "${lock%/*}/keep" -mtime -7 2>/dev/null)" ]; then rm -rf "${lock%/*}/hosts"; else rm -rf "${lock%/*}"; fi
 	done
-	for name in /sys/fs/cgroup/memory/upkeep-kubeadm-*; do
+	for name in /sys/fs/cgroup/{,memory/}upkeep-kubeadm-*; do
 		[ ! -d "$name" ] || [ -d "/proc/${name##*-}" ] || remove_cgroups "${name##*/}"
 	done
 }
@@ -162,7 +162,7 @@ run() { # [worker]
 	local bed all pid
 	[ "$(id -u)" -eq 0 ] || die "the kubeadm cluster needs root"
 	bed=$(cd "$here/../../.." && pwd)/target/testbed
-	IMAGE=$(readlink -e "$bed/kubeadm-host") || die "the image of the hosts is missing: run 'make testbed' first"
+	IMAGE=$(readlink -e "$bed/kubeadm-host") || die "the image of the hosts is missing: run 'tests/testbed/build.sh kubeadm' first"
 	all=$(realpath "$bed")/kubeadm
 	mkdir -p "$all"
 	remove_leftovers "$all"

@@ -21,9 +21,16 @@ w1) number=11 ;;
 esac
 address=10.77.0.$((10 + number))
 
+is_v2() { [ -e /sys/fs/cgroup/cgroup.controllers ]; }
+
 # Enters all hierarchies, so that the cgroups of the host's systemd and kubelet are below these.
-enter_cgroups() {
+enter_cgroups() { # [leaf]: in cgroup v2, a group that passes controllers on can have no process
 	local hierarchy
+	if is_v2; then
+		mkdir -p "/sys/fs/cgroup/$CGROUP/$name/${1:-}"
+		echo $BASHPID >"/sys/fs/cgroup/$CGROUP/$name/${1:-}/cgroup.procs"
+		return
+	fi
 	for hierarchy in /sys/fs/cgroup/*/; do
 		[ -w "$hierarchy$CGROUP/$name/cgroup.procs" ] && [ ! -L "${hierarchy%/}" ] || continue
 		echo $BASHPID >"$hierarchy$CGROUP/$name/cgroup.procs"
@@ -32,6 +39,15 @@ enter_cgroups() {
 
 make_cgroups() {
 	local hierarchy folder file
+	if is_v2; then
+		# That of the last boot still passes its controllers on.
+		[ ! -d "/sys/fs/cgroup/$CGROUP/$name" ] || rmdir "/sys/fs/cgroup/$CGROUP/$name"
+		mkdir -p "/sys/fs/cgroup/$CGROUP"
+		for folder in /sys/fs/cgroup{,"/$CGROUP"}; do
+			sed 's/[^ ][^ ]*/+&/g' "$folder/cgroup.controllers" >"$folder/cgroup.subtree_control"
+		done
+		return
+	fi
 	for hierarchy in /sys/fs/cgroup/*/; do
 		[ ! -L "${hierarchy%/}" ] || continue
 		mkdir -p "$hierarchy$CGROUP/$name"
@@ -53,15 +69,10 @@ first_process() {
 }
 
 boot() { # sets `unshare` to the ID of the process that ends with the host
-	local pid init
+	local pid
 	make_cgroups
-	init=$(dirname "$0")/init.sh
 	# `pgrep -P` below must find only the host, so this starts no other child.
-	(
-		enter_cgroups
-		exec unshare --mount --uts --ipc --net --pid --cgroup --fork --kill-child --propagation private \
-			"$init" "$name" "$address"
-	) &
+	(exec unshare --mount --uts --ipc --net --pid --fork --kill-child --propagation private "$0" first "$name") &
 	unshare=$!
 	for _ in {1..50}; do
 		pid=$(pgrep -P $unshare) && break
@@ -78,7 +89,7 @@ clean_up() {
 	local pid
 	pid=$(cat "$disk/pid" 2>/dev/null) || true
 	while [ -e "/proc/${pid:-none}" ] || ip link show "v-$name" >/dev/null 2>&1; do sleep 0.05; done
-	find /sys/fs/cgroup/*/"$CGROUP/$name" -mindepth 1 -depth -type d -exec rmdir {} \; 2>/dev/null || true
+	find /sys/fs/cgroup/{,*/}"$CGROUP/$name" -mindepth 1 -depth -type d -exec rmdir {} \; 2>/dev/null || true
 	rm -f "$disk/pid"
 }
 
@@ -98,6 +109,11 @@ on)
 		kill -0 $! 2>/dev/null || { echo "error: host $name did not start; see $BED/logs/$name.console" >&2 && exit 1; }
 		sleep 0.05
 	done
+	;;
+first)
+	# Only this process enters: systemd cannot move one of another PID namespace to a leaf.
+	enter_cgroups
+	exec unshare --cgroup "$(dirname "$0")/init.sh" "$name" "$address"
 	;;
 supervise)
 	echo $$ >"$disk/power"
@@ -121,7 +137,7 @@ off)
 exec)
 	pid=$(first_process) || { echo "error: host $name is off" >&2 && exit 255; }
 	shift 2
-	enter_cgroups
+	enter_cgroups commands
 	# If nsenter forks, it stops whenever its child stops, and nothing on the host can continue it. A shutdown stops all processes
 	# for a moment, and would then wait for ever until nsenter reaps the child. unshare only waits.
 	exec nsenter --target "$pid" --mount --uts --ipc --net --pid --cgroup --root --wd --no-fork -- unshare --fork -- \

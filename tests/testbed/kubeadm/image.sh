@@ -21,7 +21,7 @@ die() {
 }
 
 key=$({
-	cat "$here/image.sh" "$here"/files/*
+	cat "$here/image.sh" "$here/../archive.sh" "$here"/files/*
 	echo "$packages"
 	for program in "${programs[@]}"; do
 		found=$(readlink -e "$bin/$program") || die "$program is missing in $bin"
@@ -105,23 +105,6 @@ image_of() { # etcd; prints the image name that kubeadm uses
 		grep "/$1:" || die "kubeadm has no image for $1"
 }
 
-# Creates an archive with one layer, in the format of `docker save`.
-make_image() { # image, entry point or "", folder with its files
-	local work=$part/image layer config
-	mkdir -p "$work" "$3"/{tmp,etc,run}
-	printf 'root:x:0:0:root:/root:/bin/sh\n' >"$3/etc/passwd"
-	printf 'root:x:0:\n' >"$3/etc/group"
-	tar --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner -C "$3" -cf "$work/layer.tar" .
-	layer=$(sha256sum "$work/layer.tar" | cut -d' ' -f1)
-	printf '{"architecture":"amd64","os":"linux","config":{"Env":["PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"],"Entrypoint":[%s],"WorkingDir":"/"},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]},"history":[{"created_by":"testbed"}]}' \
-		"${2:+\"$2\"}" "$layer" >"$work/config.json"
-	config=$(sha256sum "$work/config.json" | cut -d' ' -f1)
-	mv "$work/config.json" "$work/$config.json"
-	printf '[{"Config":"%s.json","RepoTags":["%s"],"Layers":["layer.tar"]}]' "$config" "$1" >"$work/manifest.json"
-	tar -C "$work" -cf "$part/image.tar" manifest.json "$config.json" layer.tar
-	rm -rf "$work" "$3"
-}
-
 copy_with_libraries() { # folder, programs of the root file system
 	local folder=$1 file library
 	shift
@@ -162,11 +145,9 @@ make_images() {
 			;;
 		*) cp -L "$bin/$name" "$files/usr/local/bin/" ;;
 		esac
-		make_image "$(image_of $name)" "$([ $name != pause ] || echo /pause)" "$files"
+		"$here/../archive.sh" "$(image_of $name)" "$([ $name != pause ] || echo /pause)" "$files" "$part/image.tar"
 		"${ctr[@]}" images import --snapshotter overlayfs "$part/image.tar" >/dev/null 2>"$part/import.log" ||
 			{ cat "$part/import.log" "$part/containerd.log" >&2 && die "cannot import the image $name"; }
-		# Kubelets on light hosts need it, too.
-		[ $name != pause ] || mv "$part/image.tar" "$part/pause.tar"
 	done
 	kill "$containerd_pid"
 	wait "$containerd_pid" || true

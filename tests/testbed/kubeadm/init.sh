@@ -15,7 +15,11 @@ mount --bind "$BED/logs/$name" "$root/var/log"
 
 mount -t proc proc "$root/proc"
 mount -t sysfs sysfs "$root/sys"
-mount -t tmpfs -o mode=755 tmpfs "$root/sys/fs/cgroup"
+if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
+	mount -t cgroup2 cgroup2 "$root/sys/fs/cgroup"
+else
+	mount -t tmpfs -o mode=755 tmpfs "$root/sys/fs/cgroup"
+fi
 while read -r _ folder type options _; do
 	case $type in
 	cgroup)

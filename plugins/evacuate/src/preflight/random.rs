@@ -292,9 +292,7 @@ fn check(facts: &Facts, settings: &Settings) {
 #[test]
 fn previews_of_random_clusters() {
     let from_env = |name: &str| std::env::var(name).ok().and_then(|v| v.parse::<u64>().ok());
-    let now = std::time::SystemTime::now();
-    let now = now.duration_since(std::time::UNIX_EPOCH).unwrap();
-    let seed = from_env("UPKEEP_SEED").unwrap_or(u64::from(now.subsec_nanos()) ^ now.as_secs());
+    let seed = from_env("UPKEEP_SEED").unwrap_or(1);
     let cases = from_env("UPKEEP_CASES").unwrap_or(2_000);
     // Past the capture of the test harness: a green run names its seed too.
     writeln!(

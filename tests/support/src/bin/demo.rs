@@ -15,6 +15,13 @@ use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Etcd, Hosts, Kubelet, Nod
 /// How long the slow pod takes to stop: long enough to see that evacuate waits for it.
 const SLOW: &str = "6s";
 
+const CHANGES: &str = "\
+#   It installs missing packages: OpenSSH, sudo, iproute2, procps, nftables,
+#     iptables, ipset, gcc, pkg-config and libseccomp-dev.
+#   If it installs sshd, it creates /etc/ssh/sshd_not_to_be_run.
+#   Until the next boot, it raises fs.inotify.max_user_instances to 2048, and
+#     enables all controllers of cgroup v2.";
+
 fn main() -> Result<()> {
     let plugins = plugins()?;
     println!("Starting etcd, kube-apiserver, kube-controller-manager, kube-scheduler and three simulated nodes ...");
@@ -85,6 +92,8 @@ fn main() -> Result<()> {
 
 /// An etcd with three members and TLS: a fourth member never starts, then one fails.
 fn etcd(stage: &Stage<'_>) -> Result<()> {
+    stage.say("Building kubectl etcd-status and etcdctl ...");
+    build("demo-etcd")?;
     let etcd = Etcd::of(3);
     etcd.wait_healthy();
     let flags = etcd.flags().join(" ");
@@ -101,6 +110,12 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
 
 /// Two nodes with real kubelets, on which Calico was deleted while pods were running.
 fn cni(stage: &Stage<'_>) -> Result<()> {
+    stage.say("kubectl cni-purge needs real kubelets, and root. As root, this part changes your machine:");
+    println!("{CHANGES}");
+    if !is_accepted()? {
+        return Ok(());
+    }
+    build("demo-nodes")?;
     if let Some(reason) = Kubelet::obstacle(&CNI_TOOLS) {
         stage.say(&format!(
             "kubectl cni-purge is left out, because this machine cannot run real kubelets: {reason}."
@@ -131,6 +146,30 @@ fn cni(stage: &Stage<'_>) -> Result<()> {
         cluster.list("v1/Pod", "", "").is_empty().then_some(())
     });
     stage.kubectl("get pods -o wide")
+}
+
+/// Asks on a terminal. Elsewhere the announcement is enough.
+fn is_accepted() -> Result<bool> {
+    if !(std::io::stdin().is_terminal() && std::io::stdout().is_terminal()) {
+        return Ok(true);
+    }
+    println!("Continue with this part? (y/N)");
+    let mut answer = String::new();
+    std::io::stdin().read_line(&mut answer)?;
+    Ok(["y", "yes"].contains(&answer.trim().to_lowercase().as_str()))
+}
+
+/// Builds the programs of the next part, so that the first part does not wait for them.
+fn build(target: &str) -> Result<()> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let made = Command::new("make")
+        .args(["--no-print-directory", target])
+        .current_dir(root)
+        .status();
+    if !made.context("failed to run make")?.success() {
+        bail!("'make {target}' failed");
+    }
+    Ok(())
 }
 
 /// Creates nodes and workloads.
@@ -184,12 +223,7 @@ impl Stage<'_> {
 fn plugins() -> Result<PathBuf> {
     let program = std::env::current_exe()?;
     let folder = program.parent().context("a program lies in a folder")?.to_owned();
-    for plugin in [
-        "kubectl-evacuate",
-        "kubectl-finalize",
-        "kubectl-etcd_status",
-        "kubectl-cni_purge",
-    ] {
+    for plugin in ["kubectl-evacuate", "kubectl-finalize"] {
         if !folder.join(plugin).exists() {
             bail!("{plugin} is not built: run 'make demo', or 'cargo build --workspace' first");
         }

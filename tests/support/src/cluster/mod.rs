@@ -25,6 +25,8 @@ use crate::users::write_kubeconfig;
 
 const ATTEMPTS: usize = 3;
 
+static SHARED: OnceLock<Cluster> = OnceLock::new();
+
 /// A running control plane with simulated kubelets. Dropping it stops its processes and deletes its folder.
 pub struct Cluster {
     // Dropped in this order: the servers first, the folder last.
@@ -51,8 +53,11 @@ pub struct Cluster {
 impl Cluster {
     /// The control plane that all tests of this process share. The first call starts it.
     pub fn shared() -> &'static Self {
-        static SHARED: OnceLock<Cluster> = OnceLock::new();
         SHARED.get_or_init(|| Self::start(Options::default()))
+    }
+
+    pub(crate) fn is_shared(&self) -> bool {
+        SHARED.get().is_some_and(|shared| std::ptr::eq(shared, self))
     }
 
     /// Starts a separate control plane, for tests that break it.

@@ -41,15 +41,13 @@ impl Kubeadm {
         if !is_root() {
             return Err("hosts in namespaces need root".to_owned());
         }
-        if !Path::new("/sys/fs/cgroup/memory").is_dir() {
-            return Err("hosts in namespaces need cgroup v1".to_owned());
-        }
+
         if let Some(tool) = TOOLS.into_iter().find(|tool| on_path(tool).is_none()) {
             return Err(format!("{tool} is not installed"));
         }
         match image() {
             image if image.is_dir() => Ok(()),
-            image => Err(format!("{} is missing: run 'make testbed' first", image.display())),
+            image => Err(format!("{} is missing: run 'make test-kubeadm'", image.display())),
         }
     }
 

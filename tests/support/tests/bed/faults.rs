@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use testsupport::{Cluster, DEFAULT_TIMEOUT, Node, Options, Shape, condition, stretched, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, Node, Options, Shape, condition, wait_for};
 
 use crate::SOON;
 
@@ -13,7 +13,7 @@ use crate::SOON;
 fn starts_soon_enough_even_on_a_busy_machine() {
     let took = Cluster::shared().startup_time();
     eprintln!("control plane ready in {took:?}");
-    assert!(took < stretched(Duration::from_secs(30)), "{took:?}");
+    testsupport::timed(took, Duration::from_secs(30));
 }
 
 #[test]
@@ -52,6 +52,7 @@ fn servers_can_be_killed_stopped_and_restarted() {
         pods.iter().any(|p| condition(p, "Ready") == Some("True")).then_some(())
     });
     let dir = cluster.dir().to_owned();
+    drop(ns);
     drop(cluster);
     assert!(!dir.exists(), "{} is removed", dir.display());
 }

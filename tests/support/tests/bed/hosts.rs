@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use testsupport::{Hosts, Ran, stretched, wait_for};
+use testsupport::{Hosts, Ran, wait_for};
 
 use crate::SOON;
 
@@ -32,7 +32,7 @@ fn five_hosts_start_at_once_and_are_separate() {
     let hosts = Hosts::start(5);
     let took = began.elapsed();
     eprintln!("5 hosts ready in {took:?}");
-    assert!(took < stretched(Duration::from_secs(5)), "{took:?}");
+    testsupport::timed(took, Duration::from_secs(5));
     assert_eq!(hosts.len(), 5);
 
     for host in hosts.iter() {

@@ -5,6 +5,7 @@ mod access;
 mod faults;
 mod hosts;
 mod kubeadm;
+mod kubelet;
 mod workloads;
 
 const SOON: std::time::Duration = std::time::Duration::from_secs(10);

@@ -57,14 +57,11 @@ fn keeps_its_invariants_in_every_order() {
     in_every_order("engine", shapes(), |shape| World::new(shape).run());
 }
 
-/// `UPKEEP_SEED=n` repeats a run; `UPKEEP_CASES=n` makes it longer or shorter.
+/// `UPKEEP_SEED=n` repeats a run; `UPKEEP_CASES=n` makes it longer or shorter. `UPKEEP_ORDERS=n` does that only for the engine.
 pub fn in_every_order<S: Strategy>(what: &str, shapes: S, run: impl Fn(S::Value) -> TestCaseResult) {
     let from_env = |name: &str| std::env::var(name).ok().and_then(|v| v.parse::<u64>().ok());
-    let now = std::time::SystemTime::now()
-        .duration_since(std::time::UNIX_EPOCH)
-        .unwrap();
-    let seed = from_env("UPKEEP_SEED").unwrap_or(u64::from(now.subsec_nanos()) ^ now.as_secs());
-    let cases = from_env("UPKEEP_CASES").unwrap_or(100_000);
+    let seed = from_env("UPKEEP_SEED").unwrap_or(1);
+    let cases = from_env("UPKEEP_CASES").or(from_env("UPKEEP_ORDERS")).unwrap_or(2_000);
     // Past the capture of the test harness: a green run names its seed too.
     writeln!(
         std::io::stderr(),

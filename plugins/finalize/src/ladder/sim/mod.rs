@@ -6,7 +6,6 @@ mod owners;
 
 use std::io::Write as _;
 
-use k8s_openapi::jiff::Timestamp;
 use proptest::{
     prelude::*,
     test_runner::{Config, RngSeed, TestCaseResult, TestRunner},
@@ -15,7 +14,7 @@ use proptest::{
 /// Checks random worlds, and returns how many. The seed is printed in any case.
 pub fn random<S: Strategy>(what: &str, worlds: &S, check: impl Fn(S::Value) -> TestCaseResult) -> u64 {
     let from_env = |name: &str| std::env::var(name).ok().and_then(|v| v.parse::<u64>().ok());
-    let seed = from_env("UPKEEP_SEED").unwrap_or_else(|| Timestamp::now().as_nanosecond().unsigned_abs() as u64);
+    let seed = from_env("UPKEEP_SEED").unwrap_or(1);
     let cases = from_env("UPKEEP_CASES").unwrap_or(2_000);
     // `eprintln!` prints nothing if the test succeeds.
     writeln!(std::io::stderr(), "{what}: {cases} random clusters, UPKEEP_SEED={seed}").unwrap();

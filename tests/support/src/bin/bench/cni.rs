@@ -25,8 +25,6 @@ const MANY_PODS: usize = 2_500;
 /// The Services for which kube-proxy has created rules on each host: 400 rules.
 const SERVICES: usize = 100;
 
-/// The cgroups for CPU time (cgroup v1).
-const CGROUPS: &str = "/sys/fs/cgroup/cpu";
 /// The CPU time that a host can use in each tenth of a second, in microseconds. 20 hosts together use at most one core.
 const CPU_TIME: &str = "5000";
 
@@ -50,10 +48,7 @@ pub fn cni(plugin: &Path, before: Option<&Path>) {
     if !Hosts::can_run_with(&CNI_TOOLS) {
         return;
     }
-    if !Path::new(CGROUPS).join("cgroup.procs").exists() {
-        eprintln!("skipped: cannot limit the CPU time of hosts: this needs cgroup v1");
-        return;
-    }
+
     let cluster = Cluster::start(Options {
         controller_manager: false,
         scheduler: false,
@@ -153,11 +148,15 @@ impl<'a> Bed<'a> {
 
     /// Gives each host its own small part of a core, so that it does not wait for the others.
     fn limit_cpu(&mut self) {
+        let (root, quota) = match testsupport::cgroup_v2() {
+            Some(_) => ("/sys/fs/cgroup", "cpu.max"),
+            None => ("/sys/fs/cgroup/cpu", "cpu.cfs_quota_us"),
+        };
         for host in self.hosts.iter() {
-            let cgroup = Path::new(CGROUPS).join(format!("upkeep-hosts-{}", host.ip));
+            let cgroup = Path::new(root).join(format!("upkeep-hosts-{}", host.ip));
             // A killed run has left it.
             fs::create_dir_all(&cgroup).expect("root can create cgroups");
-            fs::write(cgroup.join("cpu.cfs_quota_us"), CPU_TIME).expect("the kernel can limit CPU time");
+            fs::write(cgroup.join(quota), CPU_TIME).expect("the kernel can limit CPU time");
             for process in host.pids() {
                 fs::write(cgroup.join("cgroup.procs"), process.to_string()).expect("the process runs");
             }
