@@ -36,18 +36,18 @@ demo-nodes:
 	@tests/testbed/build.sh nodes
 	@$(CARGO) build --locked --workspace --bin kubectl-cni_purge
 
-# Chosen tests, with arguments of cargo: make test TEST="--test finalize -- --include-ignored s01"
+# Chosen tests, also long ones, with arguments of cargo: make test TEST="--test finalize s01"
 test: testbed ## Run the main tests, most of them against real servers
 	@tests/run.sh $(TEST)
 
 test-all: ## Run all tests: also the long ones, 100,000 random cases and kubeadm (as root)
-	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST="-- --include-ignored $(addprefix --skip=,$(KUBEADM))"
+	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--
 	@$(MAKE) --no-print-directory test-kubeadm
 
 # One at a time, because a cluster needs the whole machine.
 test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as root)
 	@tests/testbed/build.sh kubeadm
-	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(or $(TEST),$(KUBEADM))
+	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(TEST)
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack
@@ -73,7 +73,7 @@ bench: testbed build ## Compare the speed with kubectl drain, kubectl get and et
 
 # The last part of `make bench`: limits of speed in tests, which hold only on an idle machine.
 timed: testbed
-	@UPKEEP_TIMED=1 $(CARGO) test --locked --quiet --workspace --test '*' -- --include-ignored --test-threads=1 --nocapture --format=pretty $$(cat tests/timed.txt)
+	@UPKEEP_TIMED=1 $(CARGO) test --locked --quiet --workspace --test '*' -- --test-threads=1 --nocapture --format=pretty $$(cat tests/timed.txt)
 
 # To repeat a run, use its seed: make gate GATE="--seed 7 etcd-3.5.21"
 gate: ## Compare etcd-status what-if with the answers of six etcd releases (10 minutes)
@@ -103,7 +103,7 @@ reproduce: dist ## Build the archives again in another folder, and compare the c
 
 krew: testbed dist ## Write krew-manifests/ for the archives, and test them with the real krew
 	@$(CARGO) run --locked --quiet -p release -- manifests
-	@UPKEEP_DIST=dist $(CARGO) test --locked -p release --test krew -- --include-ignored
+	@UPKEEP_DIST=dist $(CARGO) test --locked -p release --test krew
 
 bump: ## Set and commit a new version: make bump VERSION=1.2.3
 	@changes=$$(git status --porcelain) && test -z "$$changes" || { echo "error: there are uncommitted changes: commit or stash them first" >&2; exit 1; }
@@ -112,7 +112,7 @@ bump: ## Set and commit a new version: make bump VERSION=1.2.3
 
 examples: testbed ## Record the examples in the docs again
 	@$(CARGO) build --locked --workspace --bins
-	@UPKEEP_RECORD=1 $(CARGO) test --locked --workspace --test docs -- --include-ignored examples
+	@UPKEEP_RECORD=1 $(CARGO) test --locked --workspace --test docs examples
 
 finalizers: ## Write docs/finalizers.md from the data in plugins/finalize/knowledge
 	@UPKEEP_RECORD=1 $(CARGO) test --locked --quiet -p kubectl-finalize --bins docs_finalizers_md

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the test programs for `make test`, side by side where they mostly wait.
 #
-#   run.sh [ARGUMENTS OF cargo test]
+#   run.sh [ARGUMENTS OF cargo test]     without any, it leaves out the tests of long.txt
 #
 # The output of each program, with the time of each test, stays in target/test-logs.
 set -euo pipefail
@@ -24,18 +24,21 @@ trap 'kill $(cat "$work"/*.pid 2>/dev/null) $(jobs -p) 2>/dev/null; exit 130' IN
 export UPKEEP_QUEUE=$work/queue UPKEEP_SKIPPED=$work/skipped
 mkdir -p "$UPKEEP_QUEUE" "$logs"
 : >"$UPKEEP_SKIPPED"
+is_short=$(($# == 0))
 cores=$(getconf _NPROCESSORS_ONLN)
 
 run() { # program, threads
-	local name=${1%-*} log=$logs/$1.log result
+	local name=${1%-*} log=$logs/$1.log result long=()
 	local threads=${RUST_TEST_THREADS:-$(($2 > cores ? $2 : cores))}
+	[ $is_short = 0 ] || read -ra long < <(awk -v name="$name" \
+		'$1 == name { for (i = 2; i <= NF; i++) printf "--skip=%s ", $i } END { print "" }' "$here/long.txt")
 	# libtest prints times only with an unstable option. The variable allows it, and no compiler gets it.
 	echo "export RUST_TEST_THREADS=$threads RUSTC_BOOTSTRAP=1" | cat - "$work/$1" >"$work/$1.sh"
 	# A test that hangs fails, and the other programs still run.
-	timeout --foreground --verbose 30m bash "$work/$1.sh" -Zunstable-options --report-time >"$log" 2>&1 </dev/null &
+	timeout --foreground --verbose 30m bash "$work/$1.sh" -Zunstable-options --report-time "${long[@]}" >"$log" 2>&1 </dev/null &
 	echo $! >"$work/$1.pid"
 	if wait $!; then
-		result=$(grep '^test result' "$log" || true)
+		result=$(sed -n 's/^test result: ok\. \([0-9]* passed\).*; finished/ \1/p' "$log")
 		[[ $result == *" 0 passed"* ]] || printf '%-20s %s\n' "$name" "$result"
 	else
 		echo "$name" >>"$work/failed"
@@ -69,15 +72,15 @@ runner="target.'cfg(unix)'.runner = ['$here/run.sh', '--save']"
 "${CARGO:-cargo}" test --locked --workspace --no-fail-fast --config "$runner" "$@"
 rm -f "$logs"/*.log
 if [ "${RUST_TEST_THREADS:-}" != 1 ]; then
-	lane evacuate:10 &
-	lane finalize:16 docs:8 &
+	lane evacuate:4 &
+	lane finalize:7 &
 	wait
-	lane cni_purge:4 &
-	lane shared:6 bed:6 krew:8 &
+	lane cni_purge:3 &
+	lane shared:4 docs:4 bed:3 krew:4 &
 	wait
 fi
 # Alone: on a busy machine, etcd-status rightly reports slow members.
-lane etcd_status:5 '*:4' &
+lane etcd_status:4 '*:4' &
 wait
 
 echo "The tests took $((SECONDS / 60)) min $((SECONDS % 60)) s."

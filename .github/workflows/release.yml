@@ -162,8 +162,8 @@ jobs:
           set -euo pipefail
           for sums in $BUILT; do base64 --decode <<< "$sums"; done > built
           (cd dist && sha256sum --check --strict --quiet ../built)
-          diff <(awk '{ print $2 }' built | LC_ALL=C sort) <(ls -A dist | LC_ALL=C sort)
-          diff /dev/null <(ls -A made | grep -v '^[a-z-]*\.yaml$' || true)
+          diff <(awk '{ print $2 }' built | LC_ALL=C sort) <(find dist -mindepth 1 -printf '%P\n' | LC_ALL=C sort)
+          diff /dev/null <(find made -mindepth 1 -printf '%P\n' | grep -v '^[a-z-]*\.yaml$' || true)
           for sum in $(grep -h 'sha256:' made/*.yaml | tr -d '"' | awk '{ print $NF }'); do
             grep -q "^$sum  kubectl-" built || { echo "a manifest names $sum, which no build job has made"; exit 1; }
           done

@@ -2,7 +2,7 @@
 
 use std::{fmt, ops::RangeInclusive};
 
-/// The tested Kubernetes releases. `docs/development.md` lists the tests that need a later one.
+/// The Kubernetes releases that get no warning. CI runs only one of them (`docs/testing.md`).
 pub const KUBERNETES: RangeInclusive<Minor> = Minor(1, 25)..=Minor(1, 37);
 
 /// A minor release of Kubernetes, `1.36`.

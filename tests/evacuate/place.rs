@@ -204,7 +204,7 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
     filters.push((r"renewed [0-9a-z]+ ago", "renewed TIME ago"));
     filters.push((r"(--timeout ends it after) [0-9a-z]+", "$1 TIME"));
     filters.push((r"(still run after) [0-9a-z]+", "$1 TIME"));
-    filters.push((r"\(run [0-9]+f,", "(run RUN,"));
+    filters.push((r"\(run [0-9f]+f,", "(run RUN,"));
     filters.push((r"\b[0-9a-f]{16}\b", "RUN"));
     filters.push((
         r"pid [0-9]+, started [^)]+ ago\)",

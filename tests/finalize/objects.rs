@@ -120,7 +120,7 @@ fn s23_a_range_of_addresses_that_a_service_uses() {
     servicecidr.networking.k8s.io/s23 has been Terminating for TIME: 1 cause holds it
     * servicecidr.networking.k8s.io/s23 is in use by service s23/web
         possible steps:
-          by hand     delete these Services, or add another ServiceCIDR that covers their addresses
+          by hand     delete these Services, or add another ServiceCIDR that covers their addresses; start with 'kubectl describe service/web -n s23'
     --- stderr
     error: servicecidr.networking.k8s.io/s23 is still held; nothing was changed
       hint: only the steps marked 'by hand' above help
@@ -153,7 +153,7 @@ fn s23_attributes_of_a_volume_that_a_claim_has() {
     volumeattributesclass.storage.k8s.io/s23 has been Terminating for TIME: 1 cause holds it
     * volumeattributesclass.storage.k8s.io/s23 is in use by persistentvolumeclaim s23-class/data
         possible steps:
-          by hand     set another class in these objects, or delete them
+          by hand     set another class in these objects, or delete them; start with 'kubectl describe persistentvolumeclaim/data -n s23-class'
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");

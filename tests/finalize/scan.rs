@@ -73,9 +73,9 @@ fn scan_names_everything_that_is_stuck_or_will_be() {
     NAMESPACE   OBJECT           STUCK FOR   FINALIZERS
     forced      configmap/held   TIME  example.com/cleanup
     the webhook dead.example.com of validatingwebhookconfiguration/guard is down (service default/nope: it does not exist), so the API server refuses every request that it has to review
-      hint: restore its backend, or delete the webhook if you no longer need it
+      hint: restore its backend, or delete the webhook if you no longer need it: 'kubectl edit validatingwebhookconfiguration/guard'
     the webhook asleep.example.com of mutatingwebhookconfiguration/asleep is down (service default/asleep: it has no Ready pod), so the API server refuses every request that it has to review
-      hint: restore its backend, or delete the webhook if you no longer need it
+      hint: restore its backend, or delete the webhook if you no longer need it: 'kubectl edit mutatingwebhookconfiguration/asleep'
     node/off still has the out-of-service taint, which evicts all its pods when the node comes back
       hint: 'kubectl finalize namespaces old' removes the taint
     node/off-odd still has the out-of-service taint, which evicts all its pods when the node comes back

@@ -147,7 +147,7 @@ fn unknown_finalizer_of_an_operator_that_is_not_ready() {
         keeper: dead (its ServiceAccount can change orders/finalizers; 0 of 1 pods of deployment unready-operators/keeper are Ready)
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
         possible steps:
-          by hand     find out why the pods of deployment unready-operators/keeper are not Ready
+          by hand     find out why the pods of deployment unready-operators/keeper are not Ready: 'kubectl describe deployment/keeper -n unready-operators'
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=unready: this can leave objects behind

@@ -260,6 +260,8 @@ gate)
 test | kubeadm)
 	prepare_hosts
 	prepare_etcd_faults
+	install_tool bpftool bpftool "remove BPF programs from cgroups"
+	install_tool curl curl "need nodes without crictl"
 	install_tool busybox busybox "run the scripts for nodes with its shell"
 	chosen="$control_plane $etcds krew validate-krew-manifest"
 	[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl calico calico-felix cni-bridge $cni_plugins"

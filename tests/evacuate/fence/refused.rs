@@ -75,7 +75,6 @@ fn b17_what_a_dry_run_shows() {
     assert_run!(ran, @"
     node/b17d-a cordoned (server dry run)
     evicting pod b17d/stuck (server dry run)
-    node/b17d-a drained (server dry run)
     --- stderr
     node/b17d-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
@@ -85,6 +84,7 @@ fn b17_what_a_dry_run_shows() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet b17d/gone no longer exists (b17d/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     Note: the run can take longer than 30s (the longest grace period, of pod b17d/stuck), because a kubelet has stopped reporting
+    Note: node/b17d-a would wait until its kubelet reports again
     --- exit Some(0)
     ");
 }

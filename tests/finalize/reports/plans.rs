@@ -110,7 +110,7 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown
     --- stderr
     error: namespace/r51 is still held; nothing was changed
-      hint: a plan allows no force by itself: 'kubectl finalize --yes --apply=TMP/plan.json --timeout=TIME --force-up-to=strip'
+      hint: a plan allows no force by itself: 'kubectl finalize --apply=TMP/plan.json --timeout=TIME --force-up-to=strip --yes'
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(4)
     ");

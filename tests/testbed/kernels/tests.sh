@@ -40,7 +40,7 @@ calico() {
 
 # This kernel has only cgroup v2.
 kubelet() {
-	"$bed" --ignored kubelet:: --nocapture 2>&1 | tee /run/kubelet
+	"$bed" kubelet:: --nocapture 2>&1 | tee /run/kubelet
 	grep -q ' 1 passed' /run/kubelet
 	! grep skipped /run/kubelet
 }

@@ -48,14 +48,14 @@ pub struct NotStarted {
     pub count: usize,
     /// The example that the output names.
     pub first: Option<Box<ObjRef>>,
-    /// Whether one of them can become a cause.
+    /// Whether one of them, or an object whose deletion is refused, can become a cause.
     pub has_finalizers: bool,
 }
 
 impl NotStarted {
     fn add(&mut self, item: Item<'_>) {
         self.count += 1;
-        self.has_finalizers |= !item.finalizers.is_empty();
+
         self.first.get_or_insert_with(|| Box::new(item.reference()));
     }
 }

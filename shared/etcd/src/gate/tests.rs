@@ -66,7 +66,7 @@ fn which_releases_count_the_new_one() {
     }
 }
 
-/// What was seen on live servers: research of the project, section 5.2.
+/// What was seen on live servers.
 #[test]
 fn additions() {
     use Refusal::{NotEnoughStarted, PeerUrlExists, TooManyLearners, Unhealthy};

@@ -4,7 +4,6 @@ use serde_json::json;
 use testsupport::{CNI_TOOLS, Cluster, Hosts, Kubelet, Options, cgroup_v2};
 
 #[test]
-#[ignore = "long: run make test-all"]
 fn a_kubelet_runs_a_pod_in_its_own_cgroup() {
     if !Kubelet::can_run_with(&CNI_TOOLS) {
         return;

@@ -40,6 +40,7 @@ impl<'a> Content<'a> {
         let pods_first = self.items.iter().any(|item| item.kind.is("", "Pod"));
         let mut tried = BTreeMap::<String, usize>::new();
         for item in &self.items {
+            draft.not_started.has_finalizers |= !item.is_deleting() && !item.finalizers.is_empty();
             let is_waiting = !has_begun || (pods_first && !item.kind.is("", "Pod"));
             if item.is_deleting() {
                 rules::judge(lookup, draft, *item);
