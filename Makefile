@@ -52,7 +52,7 @@ test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as roo
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack
 	@path() { $(CARGO) test --locked --workspace --config 'target."cfg(unix)".runner = "echo"' "$$@"; } && \
-	program=$$(path --bin kubectl-cni_purge) && bed=$$(path --test bed) && \
+	program=$$(path --lib | grep /upkeep_cni-) && bed=$$(path --test bed) && \
 	KERNEL="$(KERNEL)" CNI_PURGE="$$program" BED_TESTS="$$bed" $(CARGO) test --locked --workspace --test shared --config 'target."cfg(unix)".runner = "tests/testbed/kernels/run.sh"' -- $(TEST)
 
 unit: ## Run the tests that need no server

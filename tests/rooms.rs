@@ -31,11 +31,8 @@ const FINALIZE: &[&[&str]] = &[
     &["run"],
     &["commands"],
 ];
+const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
 const CNI_PURGE: &[&[&str]] = &[
-    &["facts"],
-    &["catalogue"],
-    &["gather"],
-    &["decide"],
     &["checks"],
     &["render", "cli"],
     &["access", "act"],
@@ -150,6 +147,7 @@ fn breaches(plugin: &str, floors: &[&[&str]]) -> BTreeSet<String> {
 fn no_import_runs_up() {
     assert_eq!(breaches("evacuate", EVACUATE), BTreeSet::new());
     assert_eq!(breaches("finalize", FINALIZE), BTreeSet::new());
+    assert_eq!(breaches("../shared/cni", CNI), BTreeSet::new());
     assert_eq!(breaches("cni-purge", CNI_PURGE), BTreeSet::new());
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
 }
@@ -184,7 +182,7 @@ fn rooms_that_decide_read_no_clock() {
         "finalize/src/diagnose",
         "finalize/src/ladder",
         "finalize/src/scan",
-        "cni-purge/src/decide",
+        "../shared/cni/src/decide",
         "etcd-status/src/decide",
     ];
     let is_test = Regex::new(r"/(tests|sim|random)\b").unwrap();

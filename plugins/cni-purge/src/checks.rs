@@ -102,7 +102,7 @@ mod tests {
     /// Each check that can report a finding is described, and no other.
     #[test]
     fn every_check_is_described() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/src/decide/doctor");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/cni/src/decide/doctor");
         let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
         let files = files.filter(|file| file.is_file());
         let mut used = BTreeSet::new();

@@ -2,18 +2,15 @@
 //! CNI has left behind.
 
 mod access;
-mod act;
-mod catalogue;
 mod checks;
 mod cli;
-mod decide;
-mod facts;
-mod gather;
 mod purge;
 mod render;
 mod run;
 
 use std::process::ExitCode;
+
+use upkeep_cni::{act, catalogue, decide, facts, gather};
 
 fn main() -> ExitCode {
     if let Some(code) = upkeep::complete::intercept(cli::Cli::for_completion()) {

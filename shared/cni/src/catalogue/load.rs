@@ -63,8 +63,7 @@ const KEPT: [&str; 3] = ["namespaces", "nodes", "customresourcedefinitions.apiex
 /// Patterns need far more memory than their text, so they are counted before they are compiled.
 const MAX_PATTERNS: usize = 2_000;
 
-const FORMAT: &str =
-    "see https://github.com/kubectl-upkeep/kubectl-upkeep/tree/main/plugins/cni-purge/catalogue#readme";
+const FORMAT: &str = "see https://github.com/kubectl-upkeep/kubectl-upkeep/tree/main/shared/cni/catalogue#readme";
 
 /// All entries. Those of the user come first.
 #[derive(Debug, Clone, Default)]
