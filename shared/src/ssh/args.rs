@@ -32,7 +32,7 @@ pub struct SshArgs {
     #[arg(long = "ssh-host", value_name = "NODE=ADDRESS", value_parser = parse_host)]
     pub ssh_hosts: Vec<(String, String)>,
 
-    /// Run commands on nodes as root, with sudo
+    /// Run commands on nodes as root, with sudo. Asks once for its password, or runs $SUDO_ASKPASS
     #[arg(long)]
     pub sudo: bool,
 }

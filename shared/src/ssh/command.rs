@@ -9,16 +9,16 @@ use tokio::process::Command;
 use super::address::is_address;
 use super::error::HostError;
 use super::meaning::Place;
+use super::sockets::Sockets;
 use super::{Host, SshArgs, frame};
 use crate::ui;
 
 /// Options that the user cannot change, because the pipes and the framing depend on them. `ssh` uses the first value of
-/// each option, so they precede those of the user. Releases before 7.6 do not know `RemoteCommand`.
-const FIXED: [&str; 3] = [
-    "IgnoreUnknown=RemoteCommand",
-    "RemoteCommand=none",
-    "ClearAllForwardings=yes",
-];
+/// each option, so they precede those of the user.
+const FIXED: [&str; 2] = ["RemoteCommand=none", "ClearAllForwardings=yes"];
+
+/// Releases before 7.6 do not know `RemoteCommand`. Others must not get this option: it would replace that of the user.
+const FOR_OLD: [&str; 2] = ["-o", "IgnoreUnknown=RemoteCommand"];
 
 /// Options that the user can change. A dead connection ends after 15 s.
 const DEFAULTS: [&str; 3] = ["ConnectTimeout=10", "ServerAliveInterval=5", "ServerAliveCountMax=3"];
@@ -40,17 +40,34 @@ pub(super) enum Purpose<'a> {
 }
 
 impl Host {
-    /// A command with three pipes. When it is dropped, `ssh` ends.
+    /// A command with three pipes. When it is dropped, `ssh` ends. `has_password`: stdin begins with that for sudo.
     ///
     /// # Errors
     /// The address is not valid.
-    pub(super) fn command(&self, purpose: Purpose<'_>) -> Result<Command, HostError> {
+    pub(super) fn command(&self, purpose: Purpose<'_>, has_password: bool) -> Result<Command, HostError> {
         if !is_address(&self.address) {
             return Err(self.place(purpose).bad_address());
         }
         let socket = self.shared.sockets.as_ref().map(|all| all.path(&self.address));
         let mut command = Command::new(&self.shared.ssh);
-        command.args(arguments(&self.shared.args, &self.address, socket.as_deref(), purpose));
+        if self.shared.is_old {
+            command.args(FOR_OLD);
+        }
+        let mut line = arguments(&self.shared.args, &self.address, socket.as_deref(), purpose);
+        if has_password {
+            line.pop();
+            line.push(frame::start_with_password().into());
+        }
+        command.args(line);
+        if let Some(program) = self
+            .shared
+            .sockets
+            .as_ref()
+            .and_then(Sockets::no_questions)
+            .filter(|_| purpose != Purpose::Ask)
+        {
+            command.env("SSH_ASKPASS", program).env("SSH_ASKPASS_REQUIRE", "force");
+        }
         command
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -80,6 +97,12 @@ impl Host {
             },
         }
     }
+}
+
+/// Whether `ssh` needs [`FOR_OLD`].
+pub(super) fn is_old(ssh: &Path) -> bool {
+    let tried = std::process::Command::new(ssh).args(["-o", FIXED[0], "-V"]).output();
+    tried.is_ok_and(|output| !output.status.success())
 }
 
 /// The arguments of `ssh`. `socket` is where commands share a connection.
@@ -184,7 +207,7 @@ mod tests {
     #[test]
     fn options_of_the_user_precede_the_defaults_only() {
         let line = line(&args(), Some(Path::new("/tmp/socket")), Purpose::Script).join(" ");
-        let wanted = "-T -x -a -o BatchMode=yes -o IgnoreUnknown=RemoteCommand -o RemoteCommand=none \
+        let wanted = "-T -x -a -o BatchMode=yes -o RemoteCommand=none \
             -o ClearAllForwardings=yes -o ConnectTimeout=3 -o ConnectTimeout=10 -o ServerAliveInterval=5 \
             -o ServerAliveCountMax=3 -o LogLevel=ERROR -o IdentitiesOnly=yes -o ControlMaster=auto \
             -o ControlPersist=60 -S /tmp/socket -l admin -p 2222 -i my key -- 10.0.0.1 sh -c ";

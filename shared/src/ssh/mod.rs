@@ -19,6 +19,7 @@ mod run;
 mod sections;
 mod sockets;
 mod stream;
+mod sudo;
 
 pub use address::address;
 pub use args::SshArgs;
@@ -63,6 +64,9 @@ pub struct Hosts {
 
 struct Shared {
     ssh: PathBuf,
+    /// See [`command::is_old`].
+    is_old: bool,
+    sudo: sudo::Sudo,
     args: SshArgs,
     /// Where commands share connections. Nothing if the platform does not support it.
     sockets: Option<Sockets>,
@@ -87,6 +91,8 @@ impl Hosts {
         // An answer helps only if later commands share the connection.
         let can_ask = sockets.is_some() && ui.is_stdin_tty() && !args.is_batch();
         let shared = Shared {
+            is_old: command::is_old(&ssh),
+            sudo: sudo::Sudo::default(),
             ssh,
             args: args.clone(),
             sockets,

@@ -1,13 +1,15 @@
 //! Runs a script on a node.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
+use secrecy::ExposeSecret as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::process::{Child, ChildStdin};
 use tokio::time::{sleep, timeout};
 
 use super::command::Purpose;
 use super::error::HostError;
+use super::frame::random;
 use super::frame::{Frame, Received, TooLarge};
 use super::meaning::Ended;
 use super::{Host, Script};
@@ -48,6 +50,16 @@ impl Host {
     /// Everything except an exit code of the script. After [`HostError::Lost`], [`HostError::TimedOut`] and
     /// [`HostError::TooLarge`], a part of the script may have run.
     pub async fn run(&self, script: Script, stdin: &[u8], limit: Duration) -> Result<Output, HostError> {
+        match self.logged_in(script, stdin, limit).await {
+            Err(error) if error.needs_sudo_password() => {
+                self.unlock_sudo(error, limit).await?;
+                self.logged_in(script, stdin, limit).await
+            }
+            result => result,
+        }
+    }
+
+    pub(super) async fn logged_in(&self, script: Script, stdin: &[u8], limit: Duration) -> Result<Output, HostError> {
         let purpose = if self.once {
             Purpose::NewConnection
         } else {
@@ -89,7 +101,38 @@ impl Host {
         }
     }
 
+    /// From 10 logins at a time, sshd drops some before they begin (`MaxStartups`), and all nodes can be behind one jump host.
     async fn attempt(
+        &self,
+        script: Script,
+        stdin: &[u8],
+        limit: Duration,
+        purpose: Purpose<'_>,
+    ) -> Result<Output, HostError> {
+        let mut dropped: Option<Instant> = None;
+        loop {
+            let mut result = self.attempt_once(script, stdin, limit, purpose).await;
+            // With a shared connection, ssh hides what the ssh for a jump host says.
+            if purpose == Purpose::Script
+                && result.as_ref().is_err_and(HostError::is_dropped_login)
+                && let Err(error) = self
+                    .attempt_once(Script::new(":"), b"", limit, Purpose::NewConnection)
+                    .await
+            {
+                result = Err(error);
+            }
+            match result {
+                Err(error)
+                    if error.is_dropped_login() && dropped.get_or_insert_with(Instant::now).elapsed() < limit / 2 =>
+                {
+                    sleep(Duration::from_millis(200 + random() % 800)).await
+                }
+                result => return result,
+            }
+        }
+    }
+
+    async fn attempt_once(
         &self,
         script: Script,
         stdin: &[u8],
@@ -102,14 +145,16 @@ impl Host {
         };
         let _permit = queue.acquire().await;
         let place = self.place(purpose);
+        let password = self.shared.sudo.line_for(&self.address);
         let mut child = self
-            .command(purpose)?
+            .command(purpose, password.is_some())?
             .spawn()
             .map_err(|error| place.not_started(&error))?;
         let frame = Frame::new();
         let (before, after) = frame.around(script, stdin, limit.as_secs().saturating_add(LATER));
         let (mut out, mut err) = (frame.received(MAX_STDOUT), frame.received(MAX_STDERR));
-        let input = [before.as_bytes(), stdin, after.as_bytes()];
+        let password = password.as_ref().map_or("", |line| line.expose_secret());
+        let input = [password.as_bytes(), before.as_bytes(), stdin, after.as_bytes()];
         let result = timeout(limit, exchange(&mut child, input, &mut out, &mut err)).await;
         let ended = match (&result, out.code) {
             (Ok(Ok(())), None) => timeout(GRACE, child.wait()).await.ok().and_then(Result::ok),
@@ -137,7 +182,7 @@ impl Host {
 /// Writes the input and reads both outputs at the same time, until the script or `ssh` ends.
 async fn exchange(
     child: &mut Child,
-    input: [&[u8]; 3],
+    input: [&[u8]; 4],
     out: &mut Received,
     err: &mut Received,
 ) -> Result<(), TooLarge> {
@@ -154,7 +199,7 @@ async fn exchange(
 }
 
 /// Never returns, because the node ends the script when stdin ends.
-async fn send(mut stdin: ChildStdin, input: [&[u8]; 3]) {
+async fn send(mut stdin: ChildStdin, input: [&[u8]; 4]) {
     for part in input {
         // If ssh has ended, stderr says why.
         if stdin.write_all(part).await.is_err() {

@@ -11,10 +11,25 @@ use super::frame::random;
 /// For how long connections may take to close.
 const CLOSING: Duration = Duration::from_secs(2);
 
+/// The `ssh` for a jump host does not get `BatchMode`, and its question would stop it in the background. So this program
+/// gets the question, and ends it: an empty answer would count as a failed login. Notices, as of hardware keys, pass.
+const NO_QUESTIONS: (&str, &str) = (
+    "no-questions",
+    r#"#!/bin/sh
+[ "$SSH_ASKPASS_PROMPT" != none ] || exit 0
+case $1 in
+*authenticity*) echo 'jump host: Host key verification failed.' ;;
+*) echo 'jump host: Permission denied (it asks for a password).' ;;
+esac >&2
+kill -KILL $PPID
+"#,
+);
+
 /// A folder that only the user can open. When it is dropped, all connections close.
 pub(super) struct Sockets {
     ssh: PathBuf,
     folder: PathBuf,
+    no_questions: Option<PathBuf>,
 }
 
 impl Sockets {
@@ -32,6 +47,7 @@ impl Sockets {
         })?;
         Some(Self {
             ssh: ssh.to_owned(),
+            no_questions: write_program(&folder.join(NO_QUESTIONS.0)),
             folder,
         })
     }
@@ -43,6 +59,11 @@ impl Sockets {
         self.folder.join(format!("{:016x}", hasher.finish()))
     }
 
+    /// The path of [`NO_QUESTIONS`], if it can be used.
+    pub fn no_questions(&self) -> Option<&Path> {
+        self.no_questions.as_deref()
+    }
+
     /// Tells the process of a connection to end.
     fn close(&self, socket: &Path) -> Option<Child> {
         // The name of the host is not used. Without a configuration file, no `Match exec` runs.
@@ -51,6 +72,17 @@ impl Sockets {
         let command = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
         command.spawn().ok()
     }
+}
+
+/// Nothing if the user has chosen who answers questions, or if the file system runs no programs.
+fn write_program(path: &Path) -> Option<PathBuf> {
+    if std::env::var_os("SSH_ASKPASS_REQUIRE").is_some() {
+        return None;
+    }
+    std::fs::write(path, NO_QUESTIONS.1).ok()?;
+    #[cfg(unix)]
+    std::fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(0o700)).ok()?;
+    which::which(path).ok()
 }
 
 /// Fails if the folder exists: another user could have created it.
@@ -64,6 +96,7 @@ fn create(folder: &Path) -> std::io::Result<()> {
 
 impl Drop for Sockets {
     fn drop(&mut self) {
+        let _ = std::fs::remove_file(self.folder.join(NO_QUESTIONS.0));
         let sockets = std::fs::read_dir(&self.folder).into_iter().flatten().flatten();
         let closing: Vec<Child> = sockets.filter_map(|socket| self.close(&socket.path())).collect();
         let start = Instant::now();

@@ -42,7 +42,7 @@ impl Host {
         let purpose = Purpose::Forward(to);
         let place = self.place(purpose);
         let mut child = self
-            .command(purpose)?
+            .command(purpose, false)?
             .spawn()
             .map_err(|error| place.not_started(&error))?;
         let (Some(input), Some(output), Some(stderr)) = (child.stdin.take(), child.stdout.take(), child.stderr.take())

@@ -7,6 +7,7 @@
 mod findings;
 mod invocation;
 mod live;
+mod secret;
 mod shell;
 mod sink;
 mod style;
@@ -35,6 +36,8 @@ use sink::{Out, Sinks, WriteFault};
 #[derive(Clone)]
 pub struct Ui {
     inner: Arc<Inner>,
+    /// See [`Ui::aside`].
+    is_aside: bool,
 }
 
 struct Inner {
@@ -94,12 +97,22 @@ impl Ui {
         };
         let (out_styles, err_styles) = (styles(env.stdout_tty), styles(env.stderr_tty));
         Self {
+            is_aside: false,
             inner: Arc::new(Inner {
                 sinks,
                 out_styles,
                 err_styles,
                 env,
             }),
+        }
+    }
+
+    /// A printer whose results go to stderr: for a part of a command that prints one document itself.
+    #[must_use]
+    pub fn aside(&self) -> Self {
+        Self {
+            is_aside: true,
+            ..self.clone()
         }
     }
 
@@ -119,6 +132,7 @@ impl Ui {
     }
 
     fn print(&self, out: Out, text: &str, styles: &Styles) {
+        let out = if self.is_aside { Out::Talk } else { out };
         self.inner.sinks.print(out, &text::net(text, styles.is_colored()));
     }
 

@@ -64,6 +64,18 @@ pub(super) fn start(sudo: bool) -> String {
     }
 }
 
+/// The same if the first line of stdin is the password for sudo, which no program gets as an argument. With `-k`, sudo always
+/// reads it. It is tried alone first: after a wrong one, sudo would take the next lines for more attempts.
+pub(super) fn start_with_password() -> String {
+    const WITH_PASSWORD: &str = concat!(
+        "LC_ALL=C; export LC_ALL; unset p; IFS= read -r p; ",
+        "t() { printf %s \"$p\"; echo; }; ",
+        "t | sudo -k -S -p \"\" -- sh -c : || exit; ",
+        "{ t; exec cat; } | sudo -k -S -p \"\" -- sh -c \"$1\"",
+    );
+    format!("sh -c '{WITH_PASSWORD}' sh '{START}'")
+}
+
 /// A random number.
 pub(super) fn random() -> u64 {
     RandomState::new().build_hasher().finish()

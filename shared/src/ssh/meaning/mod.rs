@@ -15,6 +15,9 @@ const SSH_FAILED: i32 = 255;
 /// The longest text that an error quotes, in characters. sudo repeats whole commands.
 const LONGEST: usize = 300;
 
+/// What `sudo -n` says.
+const NEEDS_PASSWORD: &str = "a password is required";
+
 /// Where `ssh` connected to, for messages.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Place {
@@ -87,6 +90,18 @@ impl Place {
                 let said = about_sudo.unwrap_or_else(|| last_line(&ended.said)).trim();
                 let next = match said {
                     NO_SUDO => "log in as root with --ssh-user=root, or install sudo",
+                    _ if said.contains("must have a tty") => {
+                        "remove requiretty from sudoers, or log in as root with --ssh-user=root"
+                    }
+                    _ if ended.said.contains("incorrect password") => {
+                        return HostError::Sudo(self.evidence(
+                            "sudo: incorrect password",
+                            "re-run with the password of the user on the nodes",
+                        ));
+                    }
+                    _ if said.contains(NEEDS_PASSWORD) => {
+                        "re-run in a terminal, set SUDO_ASKPASS to a program that prints the password, or add NOPASSWD in sudoers"
+                    }
                     _ => {
                         "allow the user to run all commands with sudo without a password (NOPASSWD in sudoers), or log \
                          in as root with --ssh-user=root"
@@ -230,6 +245,20 @@ impl Place {
 }
 
 impl HostError {
+    pub(super) fn needs_sudo_password(&self) -> bool {
+        matches!(self, Self::Sudo(evidence) if evidence.said.contains(NEEDS_PASSWORD))
+    }
+
+    /// Whether a server closed the connection before its greeting. No script has begun then.
+    pub(super) fn is_dropped_login(&self) -> bool {
+        const WORDS: [&str; 3] = [
+            "exchange_identification",
+            "Connection closed by ",
+            "Connection reset by ",
+        ];
+        matches!(self, Self::Unreachable(evidence) if WORDS.iter().any(|words| evidence.said.contains(words)))
+    }
+
     /// Whether the user could help: type a password, or accept a host key.
     pub(super) fn needs_the_user(&self) -> bool {
         match self {

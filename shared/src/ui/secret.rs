@@ -1,0 +1,26 @@
+//! A question whose answer the terminal does not show.
+
+use super::Ui;
+
+impl Ui {
+    /// Nothing if the echo cannot be turned off.
+    #[cfg(unix)]
+    pub(crate) fn ask_secret(&self, question: &str) -> Option<String> {
+        use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
+
+        let stdin = std::io::stdin();
+        let usual = tcgetattr(&stdin).ok()?;
+        let mut hidden = usual.clone();
+        hidden.local_modes.remove(LocalModes::ECHO);
+        hidden.local_modes.insert(LocalModes::ECHONL);
+        tcsetattr(&stdin, OptionalActions::Now, &hidden).ok()?;
+        let answer = self.ask(question);
+        let _ = tcsetattr(&stdin, OptionalActions::Now, &usual);
+        answer.ok()
+    }
+
+    #[cfg(not(unix))]
+    pub(crate) fn ask_secret(&self, _: &str) -> Option<String> {
+        None
+    }
+}
