@@ -19,7 +19,7 @@ const EVACUATE: &[&[&str]] = &[
     &["after", "dry_run"],
     &["time"],
     &["plan"],
-    &["run"],
+    &["run", "roll"],
 ];
 const FINALIZE: &[&[&str]] = &[
     &["facts", "words", "exit"],

@@ -23,6 +23,7 @@ mod leftovers;
 mod plan;
 mod preflight;
 mod render;
+mod roll;
 mod rules;
 mod run;
 mod time;
@@ -38,10 +39,11 @@ pub use self::{
     drive::Then,
     engine::states::NodeState,
     plan::{NodeResult, Plan, Run, plan},
+    roll::Roll,
     rules::{
         filters::Allowed,
         options::{OnBlocked, Options, PoweredOff, SurgeMode, WaitJobs},
-        pod_filter::{PodChoice, PodFilter, PodInfo},
+        pod_filter::{ChoosePods, PlacedPod, PodChoice, PodFilter, PodInfo},
     },
 };
 

@@ -15,7 +15,7 @@ use upkeep::{
     client::{Connection, Server},
     lock::Identity,
     output::Format,
-    report::{Finding, Severity},
+    report::{Finding, ObjRef, Severity},
     ui::Ui,
 };
 
@@ -33,6 +33,7 @@ use crate::{
         filters::Rules,
         jobs::Losses,
         options::{OnBlocked, Options, Settings, Verb},
+        pod_filter::{ChoosePods, PlacedPod, info},
     },
     time::{DRY_RUN, READING, Time},
 };
@@ -73,11 +74,17 @@ pub struct NodeResult {
 /// A node does not exist, the API server does not respond or refuses the cordon, or permissions are missing.
 pub async fn plan(connection: &Connection, options: Options, ui: &Ui) -> Result<Plan> {
     let time = Time::new(options.timeout);
-    Plan::make(connection, options, time, ui).await
+    Plan::make(connection, options, None, time, ui).await
 }
 
 impl Plan {
-    pub(crate) async fn make(connection: &Connection, options: Options, time: Time, ui: &Ui) -> Result<Self> {
+    pub(crate) async fn make(
+        connection: &Connection,
+        options: Options,
+        choose: Option<ChoosePods<'_>>,
+        time: Time,
+        ui: &Ui,
+    ) -> Result<Self> {
         options.check_nodes()?;
         if options.uncordon || options.all {
             return Err(Error::usage("these options restore nodes, so there is nothing to plan"));
@@ -92,7 +99,21 @@ impl Plan {
             access::Eviction::Served(_) if !options.disable_eviction => Verb::Evict,
             _ => Verb::Delete,
         };
-        let settings = settings(options, &facts, verb, me.run.clone(), time.base);
+        let mut settings = settings(options, &facts, verb, me.run.clone(), time.base);
+        settings.rules.chosen = choose.map(|choose| {
+            let is_chosen = |pod: &&Pod| {
+                choose(&PlacedPod {
+                    uid: &pod.uid,
+                    node: &pod.node,
+                    info: info(pod),
+                })
+            };
+            facts
+                .on_targets()
+                .filter(is_chosen)
+                .map(|pod| pod.uid.clone())
+                .collect()
+        });
         let mut preview = preflight::preview::preview(&facts, &settings);
         preview.findings.extend(gather::gaps(&facts));
         if settings.options.dry_run != DryRun::None {
@@ -152,6 +173,45 @@ impl Plan {
     /// The findings of all checks, the most severe first. Refusals are among them.
     pub fn findings(&self) -> &[Finding] {
         &self.preview.findings
+    }
+
+    /// The pods that leave.
+    pub fn pods(&self) -> Vec<ObjRef> {
+        self.preview.going().map(|plan| plan.pod.clone()).collect()
+    }
+
+    /// The budgets of these pods.
+    pub fn budgets(&self) -> BTreeSet<ObjRef> {
+        let going: BTreeSet<&String> = self.preview.going().map(|plan| &plan.pod.uid).collect();
+        let pods = self.facts.on_targets().filter(|pod| going.contains(&pod.uid));
+        pods.flat_map(|pod| self.facts.budgets_of(pod))
+            .map(|budget| budget.reference())
+            .collect()
+    }
+
+    /// What the run destroys, as sentences: local storage, pods without a controller, Jobs.
+    pub fn losses(&self) -> Vec<String> {
+        let is_loss = |finding: &&Finding| {
+            ["local-data", "no-controller", "daemonset-missing", "job-fails"].contains(&finding.id)
+        };
+        self.findings().iter().filter(is_loss).map(render::sentence).collect()
+    }
+
+    /// Only the refusals of [`Plan::confirm`]. Prints nothing.
+    ///
+    /// # Errors
+    /// The plan is refused.
+    pub fn check(&self, ui: &Ui) -> Result<()> {
+        confirm::check_refusals(ui, &self.settings.options, &self.preview)
+    }
+
+    /// As [`Plan::confirm`], for a part of a plan whose warnings the user has seen.
+    pub(crate) async fn confirm_part(&self, ui: &Ui) -> Result<()> {
+        self.check(ui)?;
+        confirm::place_to_save(&self.settings.options, &self.preview, &self.driver.saving).await?;
+        confirm::ask(ui, &self.settings.options, &self.preview)?;
+        self.is_confirmed.set(true);
+        Ok(())
     }
 
     /// Shows every pod and what will happen to it.
@@ -374,6 +434,7 @@ fn settings(options: Options, facts: &Facts, verb: Verb, run: String, base: Mill
             daemon_sets: daemon_sets.map(|sets| sets.into_iter().map(|set| set.uid).collect()),
             gone: preflight::owners::all_gone(facts),
             losses: Losses::new(jobs, &leaving, verb),
+            chosen: None,
         },
         verb,
         options,

@@ -36,7 +36,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         return time.within(BACK, back.map(|(exit, _)| exit)).await;
     }
     let format = options.format;
-    let plan = Plan::make(&connection, options, time, ui).await?;
+    let plan = Plan::make(&connection, options, None, time, ui).await?;
     if plan.is_empty() {
         ui.status("No resources found");
         document::of_preview(&Preview::default(), "none", "done", Exit::Done).print(ui, format)?;

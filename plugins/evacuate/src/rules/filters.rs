@@ -44,6 +44,8 @@ pub struct Rules {
     pub gone: BTreeSet<Uid>,
     /// Jobs that fail without their pods. Unknown counts as "does not fail", with a warning.
     pub losses: Losses,
+    /// If the caller has chosen pods, all others stay: also those that appear during the run.
+    pub chosen: Option<BTreeSet<Uid>>,
 }
 
 impl Rules {
@@ -154,6 +156,12 @@ pub fn judge(pod: &Pod, rules: &Rules, now: Timestamp) -> PodVerdict {
 /// before those that it can override, and the rule that kubectl does not have comes last.
 fn judge_present(pod: &Pod, rules: &Rules) -> PodVerdict {
     let allowed = &rules.allowed;
+    if rules.chosen.as_ref().is_some_and(|chosen| !chosen.contains(&pod.uid)) {
+        return PodVerdict {
+            goes: false,
+            reasons: Vec::new(),
+        };
+    }
     let choice = choice(allowed.filter, pod);
     if let PodChoice::Leave { id, why } = choice {
         return PodVerdict::stays(id, why);

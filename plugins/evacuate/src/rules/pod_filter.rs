@@ -23,6 +23,21 @@ pub struct PodInfo<'a> {
     pub host_network: bool,
 }
 
+/// Chooses the pods that leave, among those that exist when a plan is made.
+pub type ChoosePods<'a> = &'a dyn Fn(&PlacedPod<'_>) -> bool;
+
+/// A pod, as [`ChoosePods`] sees it.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct PlacedPod<'a> {
+    /// `metadata.uid`.
+    pub uid: &'a str,
+    /// `spec.nodeName`.
+    pub node: &'a str,
+    /// Everything else.
+    pub info: PodInfo<'a>,
+}
+
 /// What a [`PodFilter`] decides.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PodChoice {
@@ -42,12 +57,15 @@ pub enum PodChoice {
 
 /// What the caller's rule, if there is one, decides about a pod.
 pub(super) fn choice(filter: Option<PodFilter>, pod: &Pod) -> PodChoice {
-    let info = PodInfo {
+    filter.map_or(PodChoice::Default, |filter| filter(&info(pod)))
+}
+
+pub fn info(pod: &Pod) -> PodInfo<'_> {
+    PodInfo {
         namespace: &pod.namespace,
         name: &pod.name,
         labels: &pod.labels,
         daemon_set: pod.owner.as_ref().is_some_and(Owner::is_daemon_set),
         host_network: pod.host_network,
-    };
-    filter.map_or(PodChoice::Default, |filter| filter(&info))
+    }
 }

@@ -6,6 +6,7 @@ use crate::rules::testkit::{pod, unseen};
 #[test]
 fn what_nobody_starts_again_is_irreplaceable() {
     let rules = Rules {
+        chosen: None,
         allowed: Allowed::default(),
         daemon_sets: Seen::Known(BTreeSet::from(["agent".to_owned()])),
         gone: BTreeSet::from(["lost".to_owned()]),
@@ -45,6 +46,7 @@ fn the_caller_decides_about_daemon_sets_but_not_about_data() {
         false => PodChoice::Evict,
     };
     let rules = Rules {
+        chosen: None,
         allowed: Allowed {
             filter: Some(filter),
             ..Allowed::default()

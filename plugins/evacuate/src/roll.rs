@@ -1,0 +1,176 @@
+//! Works on nodes batch by batch: cordon, empty, the step of the caller, restore. The first failure ends it.
+
+use std::{collections::BTreeMap, rc::Rc};
+
+use futures::{
+    FutureExt as _, StreamExt as _,
+    channel::{mpsc, oneshot},
+    future::LocalBoxFuture,
+};
+use k8s_openapi::api::core::v1 as core;
+use kube::{ResourceExt as _, api::ListParams};
+use upkeep::{Error, Exit, Result, args::DryRun, client::Connection, report::ObjRef, ui::Ui};
+
+use crate::{
+    drive::Then,
+    facts::evacuation::Evacuation,
+    gather::Lists,
+    plan::{Plan, Run},
+    rules::{options::Options, pod_filter::ChoosePods},
+    time::Time,
+};
+
+type StepResult = std::result::Result<(), String>;
+
+/// Work on empty nodes. Only one batch is cordoned at a time.
+pub struct Roll<'a> {
+    /// The cluster.
+    pub connection: &'a Connection,
+    /// `names` are the nodes in their order, and `parallel` is the size of a batch.
+    pub options: Options,
+    /// Published on the nodes. It shows a second run which cordons are those of this work.
+    pub reason: String,
+    /// Nothing: all pods that `kubectl evacuate` would evict.
+    pub pods: Option<ChoosePods<'a>>,
+    /// Whether the nodes stay cordoned until [`Roll::restore`].
+    pub keeps_cordons: bool,
+}
+
+impl Roll<'_> {
+    /// The plan for all nodes together, for a preview. It judges capacity as if all were cordoned at once.
+    ///
+    /// # Errors
+    /// As [`crate::plan()`].
+    pub async fn plan(&self, ui: &Ui) -> Result<Plan> {
+        self.plan_for(self.options.clone(), ui).await
+    }
+
+    async fn plan_for(&self, options: Options, ui: &Ui) -> Result<Plan> {
+        let time = Time::new(options.timeout);
+        Plan::make(self.connection, options, self.pods, time, ui).await
+    }
+
+    /// Runs `step` for each node when it is empty. After a failure, its batch stays cordoned, and no other begins.
+    /// Nodes that another evacuation has cordoned keep its reason, and stay cordoned.
+    ///
+    /// # Errors
+    /// A batch is refused, or cannot be planned or restored.
+    pub async fn run(&self, ui: &Ui, step: impl AsyncFn(&str) -> StepResult) -> Result<Run> {
+        if self.options.selector.is_some() {
+            return Err(Error::usage("a roll needs the names of its nodes, not a selector"));
+        }
+        if self.options.dry_run != DryRun::None {
+            return self.plan(ui).await?.run(ui, None).await;
+        }
+        let mut whole = Run {
+            exit: Exit::Done,
+            nodes: Vec::new(),
+        };
+        for options in self.batches(&self.evacuated().await?) {
+            let is_ours = options.reason.as_ref() == Some(&self.reason);
+            let names = options.names.clone();
+            let plan = self.plan_for(options, ui).await?;
+            plan.confirm_part(ui).await?;
+            let run = with_step(plan, ui, &step).await?;
+            whole.nodes.extend(run.nodes);
+            whole.exit = run.exit;
+            if run.exit != Exit::Done {
+                break;
+            }
+            if is_ours && !self.keeps_cordons {
+                self.restore_nodes(names, ui).await?;
+            }
+        }
+        Ok(whole)
+    }
+
+    /// Those that an interrupted run has left cordoned come first.
+    fn batches(&self, evacuated: &BTreeMap<String, Option<String>>) -> Vec<Options> {
+        let ours = Some(self.reason.clone());
+        let reason = |name: &String| evacuated.get(name).unwrap_or(&ours).clone();
+        let mut names = self.options.names.clone();
+        names.sort_by_key(|name| (reason(name) != ours, !evacuated.contains_key(name)));
+        let alike = names.chunk_by(|a, b| reason(a) == reason(b));
+        let batches = alike.flat_map(|names| names.chunks(self.options.parallel.max(1)));
+        batches
+            .map(|names| Options {
+                names: names.to_vec(),
+                reason: reason(&names[0]),
+                ..self.options.clone()
+            })
+            .collect()
+    }
+
+    /// The nodes that this work has cordoned and not restored, also in an earlier run.
+    ///
+    /// # Errors
+    /// Nodes cannot be listed.
+    pub async fn cordoned(&self) -> Result<Vec<String>> {
+        let mut nodes = self.evacuated().await?;
+        nodes.retain(|_, reason| reason.as_ref() == Some(&self.reason));
+        Ok(nodes.into_keys().collect())
+    }
+
+    /// Restores the nodes of [`Roll::cordoned`], except those that still have to be worked on.
+    ///
+    /// # Errors
+    /// As [`crate::restore`].
+    pub async fn restore(&self, except: &[String], ui: &Ui) -> Result<()> {
+        let mut names = self.cordoned().await?;
+        names.retain(|name| !except.contains(name));
+        self.restore_nodes(names, ui).await
+    }
+
+    /// It is no failure that the cordon of another user stays.
+    async fn restore_nodes(&self, names: Vec<String>, ui: &Ui) -> Result<()> {
+        if !names.is_empty() {
+            crate::restore(
+                self.connection,
+                &Options {
+                    names,
+                    ..self.options.clone()
+                },
+                ui,
+            )
+            .await?;
+        }
+        Ok(())
+    }
+
+    /// The nodes that an evacuation has cordoned, with its reason.
+    async fn evacuated(&self) -> Result<BTreeMap<String, Option<String>>> {
+        let lists = Lists::new(self.connection, self.options.chunk);
+        let nodes = lists.all::<core::Node, core::Node>(ListParams::default()).await;
+        let nodes = nodes.map_err(|error| lists.explain(&error))?;
+        let is_cordoned = |node: &&core::Node| node.spec.as_ref().is_some_and(|spec| spec.unschedulable == Some(true));
+        Ok(nodes
+            .iter()
+            .filter(is_cordoned)
+            .filter_map(|node| Some((node.name_any(), Evacuation::of(node)?.reason)))
+            .collect())
+    }
+}
+
+/// The tasks of a run cannot borrow from its caller. So they send the node to the step, which runs beside them.
+struct Relay(mpsc::UnboundedSender<(String, oneshot::Sender<StepResult>)>);
+
+impl Then for Relay {
+    fn node<'a>(&'a self, node: &'a ObjRef) -> LocalBoxFuture<'a, StepResult> {
+        let (answer, answered) = oneshot::channel();
+        // If this fails, so does the answer.
+        let _ = self.0.unbounded_send((node.name.clone(), answer));
+        answered
+            .map(|result| result.map_err(|error| error.to_string())?)
+            .boxed_local()
+    }
+}
+
+async fn with_step(plan: Plan, ui: &Ui, step: &impl AsyncFn(&str) -> StepResult) -> Result<Run> {
+    let (relay, nodes) = mpsc::unbounded();
+    let run = plan.run(ui, Some(Rc::new(Relay(relay))));
+    let steps = nodes.for_each_concurrent(None, async |(node, answer)| drop(answer.send(step(&node).await)));
+    tokio::select! {
+        run = run => run,
+        never = steps.then(|()| std::future::pending()) => never,
+    }
+}
