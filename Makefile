@@ -13,9 +13,6 @@ demo demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint example
 export PROPTEST_RNG_SEED ?= 1
 export CARGO
 
-# The tests on clusters created by kubeadm.
-KUBEADM := w_kubeadm_with_nothing n21_to_n27_failures kubeadm_hosts_restart; [ "$$n" -gt 4 ] && echo "$$n" || echo 4)
-
 .DEFAULT_GOAL := help
 .PHONY: help cargo demo demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench gate testbed install uninstall dist reproduce krew bump examples finalizers clean
 

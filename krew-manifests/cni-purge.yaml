@@ -6,9 +6,9 @@ metadata:
 spec:
   version: v0.2.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
-  shortDescription: Remove what a deleted CNI has left behind
+  shortDescription: Remove a CNI, or what a deleted one has left
   description: |
-    Removes what a deleted CNI has left on nodes and in the cluster: links, routes,
+    Removes a CNI after its pods, from nodes and from the cluster: links, routes,
     iptables rules, BPF programs, files, custom resources. It also stops pods that
     stay Terminating after "kubectl delete -f calico.yaml". Before each change, it
     shows what it will do, and saves the previous state.

@@ -16,10 +16,22 @@ mod doctor;
 mod faults;
 #[path = "cni-purge/input.rs"]
 mod input;
+#[path = "cni-purge/installed.rs"]
+mod installed;
+#[path = "cni-purge/installers.rs"]
+mod installers;
+#[path = "cni-purge/interrupted.rs"]
+mod interrupted;
+#[path = "cni-purge/leftovers.rs"]
+mod leftovers;
+#[path = "cni-purge/logins.rs"]
+mod logins;
 #[path = "cni-purge/nodes_only.rs"]
 mod nodes_only;
 #[path = "cni-purge/objects.rs"]
 mod objects;
+#[path = "cni-purge/old_hosts.rs"]
+mod old_hosts;
 #[path = "cni-purge/plugin_errors.rs"]
 mod plugin_errors;
 #[path = "cni-purge/rescue.rs"]

@@ -1,4 +1,4 @@
-# kubectl cni-purge CNI --rescue: deletes what a removed CNI has left in the API. Also needs the role kubectl-cni-purge.
+# kubectl cni-purge CNI, also with --rescue: deletes the API objects of a CNI. Also needs the role kubectl-cni-purge.
 #
 # It can delete permissions and webhooks, so give it only to cluster admins. Bind it for the time of the removal.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -55,6 +55,19 @@ rules:
       - kubeovn.io
     resources: ["*"]
     verbs: [list, patch]
+  # Only for an installed CNI: its pods in an outage, its agent, its operator, the records of Helm, and its policies.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [delete]
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [watch]
+  - apiGroups: [operator.tigera.io]
+    resources: ["*"]
+    verbs: [get, watch, delete]
+  - apiGroups: ["", networking.k8s.io]
+    resources: [secrets, networkpolicies]
+    verbs: [list]
   # Whether kubelets have deleted the pods that could not stop.
   - apiGroups: [""]
     resources: [pods]

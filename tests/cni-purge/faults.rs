@@ -11,7 +11,7 @@ use crate::{
     state::{assert_state, state},
 };
 
-const RESIDUE: [&str; 3] = ["sh", "-c", include_str!("residue.sh")];
+pub const RESIDUE: [&str; 3] = ["sh", "-c", include_str!("residue.sh")];
 
 /// Closes all SSH connections of a host.
 const LOSE: &str = "pkill -KILL -f '^sshd.*: root@'";

@@ -22,7 +22,8 @@ fn unknown_names() {
     refused(&["docter"])
         .says("unknown command or CNI \"docter\"")
         .says("did you mean doctor?");
-    refused(&["calico"]).says("choose what to remove: add --nodes-only or --rescue");
+    refused(&["calico", "--node=a"]).says("add --nodes-only or --rescue");
+    refused(&["calico", "--no-cluster"]).says("needs --nodes-only and --ssh-host");
 }
 
 /// As kubectl calls the plugin, and as the script for bash does.

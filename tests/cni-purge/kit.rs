@@ -125,7 +125,7 @@ impl Node {
 }
 
 /// Writes a CNI configuration. The network has the name of the file.
-fn write_config(host: &TestHost, name: &str, plugins: &[Value]) {
+pub fn write_config(host: &TestHost, name: &str, plugins: &[Value]) {
     let folder = host.root().join(CONFIGS);
     fs::create_dir_all(&folder).unwrap();
     let config = json!({"cniVersion": "1.0.0", "name": name, "plugins": plugins});

@@ -4,6 +4,7 @@ use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Live, Options, wai
 
 use crate::{
     calico::install,
+    faults::{HOLD, fail, faults, release},
     kit::{SITE, Writer, plain, run},
     state::{assert_state, state},
 };
@@ -60,17 +61,18 @@ fn nodes_are_as_if_they_never_had_calico() {
         assert_state(host, before);
     }
 
-    // Killed as soon as it has changed something.
+    // Killed after it has switched off the rules.
+    fail(first, "ip", "*-force -batch -", "1", HOLD);
     let mut killed = plain(&["calico", "--nodes-only", "--node=cp1", "--yes"]);
     killed.envs(cluster.env()).args(&login);
     let mut killed = Live::start(killed);
     wait_for("the first change", DEFAULT_TIMEOUT, || {
-        let has_ended = !killed.is_running();
-        let has_changed = state(first) != before[0];
-        assert!(has_changed || !has_ended, "{}", killed.said());
-        has_changed.then_some(())
+        assert!(killed.is_running(), "{}", killed.said());
+        (faults(first) == 1).then_some(())
     });
+    assert_ne!(state(first), before[0]);
     drop(killed);
+    release(first);
 
     // kube-proxy changes rules at the same time, and `cp3` must not lose its connection.
     locked.exec(&["sh", "-c", LOCK]).expect(0);

@@ -21,10 +21,11 @@ const SANDBOXES: [&str; 4] = [
 const CONNECTED: [&str; 2] = ["--namespace=default", "--label=k8s-app=calico-kube-controllers"];
 
 /// What runs on a host to stop its sandboxes: `apply.sh` gives them to this program.
-const STOP: [&str; 2] = ["xargs", "-n 1 -P 16 sh*"];
+pub const STOP: [&str; 2] = ["xargs", "-n 1 -P 16 sh*"];
 /// Closes the SSH connection that has started this process. The kubelet has another one.
-const LOSE_OWN: &str = "process=$$
-    until grep -q ^sshd /proc/$process/comm; do process=$(sed -n 's/^PPid:.//p' /proc/$process/status); done
+pub const LOSE_OWN: &str = "process=$$
+    until [ $process = 1 ] || grep -q ^sshd /proc/$process/comm
+    do process=$(sed -n 's/^PPid:.//p' /proc/$process/status); done
     kill -KILL $process && touch /run/lost";
 const LOSE_RUNTIME: &str = "pkill -KILL -x containerd && touch /run/lost";
 

@@ -11,12 +11,16 @@ pub fn state(host: &TestHost) -> Vec<String> {
 /// Asserts that a host has this state, and shows the lines that differ.
 #[track_caller]
 pub fn assert_state(host: &TestHost, wanted: &[String]) {
-    let now = state(host);
+    assert_same(&host.name, &state(host), wanted);
+}
+
+#[track_caller]
+pub fn assert_same(name: &str, now: &[String], wanted: &[String]) {
     let only_in = |these: &[String], others: &[String]| {
         let lines = these.iter().filter(|line| !others.contains(line));
         lines.map(|line| format!("\n  {line}")).collect::<String>()
     };
-    let (left, lost) = (only_in(&now, wanted), only_in(wanted, &now));
+    let (left, lost) = (only_in(now, wanted), only_in(wanted, now));
     // If no line differs, their order does.
-    assert!(now == wanted, "{}: left:{left}\nlost:{lost}", host.name);
+    assert!(now == wanted, "{name}: left:{left}\nlost:{lost}");
 }

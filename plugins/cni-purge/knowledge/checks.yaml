@@ -301,3 +301,12 @@
     unknown. This also happens after the CNI was deleted without its APIService.
   fix: Start the API server of the CNI. If the CNI was removed, delete the APIService with the command in the hint.
   sources: [https://github.com/projectcalico/calico/issues/7555, https://github.com/tigera/operator/issues/4103]
+
+- id: C29
+  title: Agent of a CNI is not Ready
+  levels: WARN, CRIT
+  meaning: >-
+    A pod of the DaemonSet of a CNI crashes, cannot start, or fails its readiness probe. Routes and policies of its node are not
+    updated, and new pods there can be unreachable.
+  fix: Read its log or its Events with the command in the hint. Other findings about the node can name the reason.
+  sources: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/]

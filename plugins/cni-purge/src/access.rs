@@ -2,7 +2,10 @@
 
 mod pending;
 
-use std::collections::BTreeSet;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Instant,
+};
 
 use futures::future::join_all;
 use k8s_openapi::api::core::v1::Node;
@@ -11,7 +14,7 @@ use upkeep::{
     Error, Result,
     client::{Agent, Connection, Limits, Options, connect_with, pages},
     ssh::{Host, Hosts, address},
-    ui::{Ui, command, escape, human_duration, list, quoted},
+    ui::{Ui, command, escape, human_duration, list, quoted, rerun},
 };
 
 pub use self::pending::Pending;
@@ -20,7 +23,7 @@ use crate::{
     cli::Cli,
     decide::{address::other_machine, claim::blocks},
     facts::{Cluster, Machine},
-    gather::{self, cluster::is_without_linux, identity::Logins},
+    gather::{self, cluster::is_without_linux, identity::Logins, node::Seen},
 };
 
 /// Objects in one page of a list.
@@ -37,28 +40,33 @@ const AGENT: Agent = Agent {
 
 /// What was read, and the connections for more.
 pub struct Access {
-    /// The connection to the API server.
-    pub connection: Connection,
+    /// The connection to the API server. Nothing with `--no-cluster`.
+    pub connection: Option<Connection>,
     /// Nothing with `--no-ssh`.
     pub hosts: Option<Hosts>,
     /// What the API server knows.
     pub cluster: Cluster,
     /// The state of each node. Empty with `--no-ssh`.
     pub machines: Vec<Machine>,
+    /// The output of each node, for a removal.
+    pub seen: BTreeMap<String, Seen>,
 }
 
 impl Access {
     /// The connection to a node.
-    pub fn host(&self, machine: &Machine) -> Option<Host> {
+    pub fn host(&self, node: &str) -> Option<Host> {
+        let machine = self.machines.iter().find(|machine| machine.node == node)?;
         let hosts = self.hosts.as_ref()?;
         Some(hosts.host(&machine.node, &machine.address))
     }
 
     /// Also reads how the CNI plugins of the nodes run, and how they log in to the API server.
     pub async fn read_plugins(&mut self, cli: &Cli, ui: &Ui, catalogue: &Catalogue) {
-        let Some(hosts) = &self.hosts else { return };
+        let (Some(hosts), Some(connection)) = (&self.hosts, &self.connection) else {
+            return;
+        };
         let (machines, cluster) = (&mut self.machines, &mut self.cluster);
-        let logins = Logins::new(&self.connection, &cli.kube, ui, cli.timeout);
+        let logins = Logins::new(connection, &cli.kube, ui, cli.timeout);
         let pending = Pending::default();
         let work = gather::plugins::read(machines, cluster, hosts, logins, catalogue, cli.timeout);
         let work = pending.until("the CNI plugins of the nodes", work);
@@ -71,18 +79,27 @@ impl Access {
 /// # Errors
 /// An invalid kubeconfig, no `ssh`, or no list of nodes.
 pub async fn read(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Access> {
-    let connection = connect(cli, ui).await?;
+    let connection = match cli.removal.no_cluster {
+        true => None,
+        false => Some(
+            connect(cli, ui)
+                .await
+                .map_err(|error| error.hint(without_cluster(cli)))?,
+        ),
+    };
     let hosts = match cli.no_ssh {
         true => {
             ui.note("without SSH, only the API server is read: no links, routes, iptables rules, files or sandboxes");
             None
         }
-        false => Some(Hosts::new(&cli.ssh, ui).map_err(|error| match cli.removal.mode() {
-            Some(_) => error,
-            None => error.hint(WITHOUT_SSH),
+        false => Some(Hosts::new(&cli.ssh, ui).map_err(|error| match cli.is_removal() {
+            true => error,
+            false => error.hint(WITHOUT_SSH),
         })?),
     };
-    let (mut cluster, mut machines) = read_all(cli, ui, &connection, hosts.as_ref(), catalogue).await?;
+    let (mut cluster, read) = read_all(cli, ui, connection.as_ref(), hosts.as_ref(), catalogue).await?;
+    let (mut machines, seen): (Vec<Machine>, Vec<Seen>) = read.into_iter().unzip();
+    let seen = machines.iter().map(|machine| machine.node.clone()).zip(seen).collect();
     for machine in &mut machines {
         let mut given = cli.ssh.ssh_hosts.iter();
         if !given.any(|(node, _)| *node == machine.node)
@@ -101,19 +118,43 @@ pub async fn read(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Access> {
         hosts,
         cluster,
         machines,
+        seen,
     })
+}
+
+/// A hint if the user may mean machines whose cluster does not exist any more. Otherwise empty.
+pub fn without_cluster(cli: &Cli) -> String {
+    match cli.removal.nodes_only && !cli.ssh.ssh_hosts.is_empty() {
+        true => format!(
+            "if these machines were reset, and belong to no cluster: '{}'",
+            rerun(["--no-cluster"])
+        ),
+        false => String::new(),
+    }
 }
 
 /// Reads the API server and all nodes at the same time.
 async fn read_all(
     cli: &Cli,
     ui: &Ui,
-    connection: &Connection,
+    connection: Option<&Connection>,
     hosts: Option<&Hosts>,
     catalogue: &Catalogue,
-) -> Result<(Cluster, Vec<Machine>)> {
+) -> Result<(Cluster, Vec<(Machine, Seen)>)> {
     let pending = Pending::default();
-    let cluster = pending.until("the API server", gather::cluster::read(connection, catalogue));
+    let cluster = async {
+        match connection {
+            Some(connection) => {
+                pending
+                    .until("the API server", gather::cluster::read(connection, catalogue))
+                    .await
+            }
+            None => Cluster {
+                is_absent: true,
+                ..Cluster::default()
+            },
+        }
+    };
     let machines = async {
         match hosts {
             Some(hosts) => machines(cli, ui, connection, hosts, catalogue, &pending).await,
@@ -133,20 +174,33 @@ fn waiting(cli: &Cli, names: &str) -> String {
 async fn machines(
     cli: &Cli,
     ui: &Ui,
-    connection: &Connection,
+    connection: Option<&Connection>,
     hosts: &Hosts,
     catalogue: &Catalogue,
     pending: &Pending,
-) -> Result<Vec<Machine>> {
-    let nodes = nodes(cli, ui, connection).await?;
+) -> Result<Vec<(Machine, Seen)>> {
+    let nodes = match connection {
+        Some(connection) => nodes(cli, ui, connection).await?,
+        None => {
+            check_names(cli, &BTreeSet::new())?;
+            BTreeSet::from_iter(named(cli)).into_iter().map(outside).collect()
+        }
+    };
     let patterns = catalogue.files();
     let reads = nodes.iter().map(async |node| {
         let name = node.name_any();
         // Without a valid address, the connection fails with the reason.
         let (address, _) = address(node, &cli.ssh.ssh_hosts).unwrap_or_default();
         let host = hosts.host(&name, &address);
-        let work = gather::node::read(&host, &patterns, cli.timeout);
-        pending.until(&escape(&name), work).await
+        let work = gather::node::read_with_output(&host, &patterns, cli.timeout);
+        let (machine, output) = pending.until(&escape(&name), work).await;
+        (
+            machine,
+            Seen {
+                output,
+                at: Instant::now(),
+            },
+        )
     });
     Ok(join_all(reads).await)
 }
@@ -174,20 +228,17 @@ async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<Node>>
     if listed.is_ok() {
         check_names(cli, &known)?;
     }
-    let named: Vec<&str> = match chosen.is_empty() {
-        true => cli.ssh.ssh_hosts.iter().map(|(node, _)| node.as_str()).collect(),
-        false => chosen,
-    };
+    let named = named(cli);
     let mut nodes = match listed {
         Ok(nodes) => nodes,
         Err(error) if named.is_empty() => {
-            let hint = match cli.removal.mode() {
+            let hint = match cli.is_removal() {
                 // It would be refused.
-                Some(_) => format!(
+                true => format!(
                     "a removal needs the API server: '{}' has to work first",
                     command("kubectl get nodes", [])
                 ),
-                None => "if the API server is down, name the nodes with --ssh-host=NODE=ADDRESS".to_owned(),
+                false => "if the API server is down, name the nodes with --ssh-host=NODE=ADDRESS".to_owned(),
             };
             return Err(connection.explain(&error).hint(hint));
         }
@@ -199,9 +250,7 @@ async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<Node>>
     };
     for name in named {
         if !nodes.iter().any(|node| node.name_any() == name) {
-            let mut node = Node::default();
-            node.metadata.name = Some(name.to_owned());
-            nodes.push(node);
+            nodes.push(outside(name));
         }
     }
     nodes.sort_by_key(|node| node.name_any());
@@ -209,6 +258,21 @@ async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<Node>>
         true => Err(Error::failed("the cluster has no nodes").hint("name machines with --ssh-host=NODE=ADDRESS")),
         false => Ok(nodes),
     }
+}
+
+/// The nodes that the command line names.
+fn named(cli: &Cli) -> Vec<&str> {
+    match cli.nodes.is_empty() {
+        true => cli.ssh.ssh_hosts.iter().map(|(node, _)| node.as_str()).collect(),
+        false => cli.chosen_nodes(),
+    }
+}
+
+/// A machine without a Node object.
+fn outside(name: &str) -> Node {
+    let mut node = Node::default();
+    node.metadata.name = Some(name.to_owned());
+    node
 }
 
 /// Fails if `--node` names a node that is neither in the cluster nor in `--ssh-host`.

@@ -1,5 +1,4 @@
-//! `kubectl cni-purge`: the CNIs of each node, what is wrong with the pod network, and the removal of what a deleted
-//! CNI has left behind.
+//! `kubectl cni-purge`: the CNIs of each node, what is wrong with the pod network, and the removal of a CNI.
 
 mod access;
 mod checks;

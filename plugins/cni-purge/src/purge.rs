@@ -1,8 +1,9 @@
 //! Removes a CNI: reads everything, shows what will happen, asks, saves, removes, and checks the result.
 
+mod installed;
 mod remove;
 
-use std::{cell::Cell, pin::pin};
+use std::{cell::Cell, pin::pin, time::Duration};
 
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
@@ -13,12 +14,13 @@ use upkeep::{
     ui::{Ui, escape, list},
 };
 
+use self::installed::Installed;
 use crate::{
     access::{self, Access},
     catalogue::Catalogue,
     cli::{COMMANDS, Cli},
     decide::{
-        gates::{Refusal, cluster_refusals},
+        gates::{Refusal, cluster_refusals, unread_cluster},
         removal::{Removal, outcome::Report, preview::Preview},
         target::{Mode, Target},
     },
@@ -34,19 +36,16 @@ const CONTINUE: &str = "re-run the same command to continue";
 /// Removes a CNI, or shows what a removal would do.
 ///
 /// # Errors
-/// An unknown name, no mode, no access, or a refusal. Later failures are reported, and become the exit code.
+/// An unknown name,  no access, or a refusal. Later failures are reported, and become the exit code.
 pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Option<Mode>) -> Result<Exit> {
     let (target, mode) = wanted(cli, catalogue, cni, mode)?;
     DryRun::warn(cli.removal.dry_run, ui);
     let mut access = access::read(cli, ui, catalogue).await?;
     let title = &target.entry.title;
-    let refusals = cluster_refusals(&access.cluster, &target);
-    if !refusals.is_empty() {
-        return Err(refusals
-            .into_iter()
-            .fold(refused(title), |error, Refusal { reason, hint }| {
-                error.caused_by(reason).hint(hint)
-            }));
+    let hint = access::without_cluster(cli);
+    refuse(title, unread_cluster(&access.cluster)).map_err(|error| error.hint(hint))?;
+    if mode != Mode::Uninstall {
+        refuse(title, cluster_refusals(&access.cluster, &target))?;
     }
     let removal = Removal {
         catalogue,
@@ -55,12 +54,22 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Opt
         mode,
     };
     // The nodes that are not chosen may still need them.
-    let objects = match mode == Mode::Rescue && cli.nodes.is_empty() {
-        true => Some(objects::read(&access.connection, target.entries()).await?),
-        false => None,
+    let connection = access.connection.as_ref();
+    let mut objects = match connection.filter(|_| mode != Mode::NodesOnly && cli.nodes.is_empty()) {
+        Some(connection) => Some(objects::read(connection, target.entries()).await?),
+        None => None,
     };
-    let preview = Preview::new(&removal, &access.machines, objects.as_ref());
-    // Each node is read again before a change, and one can have 50,000 rules.
+    let mut preview = Preview::new(&removal, &access.machines, objects.as_ref());
+    let installed = match (connection, &mut objects) {
+        (Some(connection), Some(objects)) if mode == Mode::Uninstall => {
+            let installed = Installed::read(cli, connection, &removal, &access.machines, &preview, objects).await?;
+            preview.objects = objects.names();
+            preview.uninstall = Some(installed.preview(ui, &preview).await?);
+            Some(installed)
+        }
+        _ => None,
+    };
+    // A node can have 50,000 rules, so only its compressed output is kept.
     for local in access
         .machines
         .iter_mut()
@@ -74,6 +83,7 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Opt
         access: &access,
         removal: &removal,
         preview: &preview,
+        installed: installed.as_ref(),
     };
     run.execute(objects.as_ref()).await
 }
@@ -90,17 +100,25 @@ fn wanted<'a>(cli: &Cli, catalogue: &'a Catalogue, cni: &str, mode: Option<Mode>
             .hint("'kubectl cni-purge explain' lists all CNIs")
             .hint("see 'kubectl cni-purge --help' for usage"));
     };
-    let Some(mode) = mode else {
-        let title = &target.entry.title;
-        return Err(Error::usage("choose what to remove: add --nodes-only or --rescue")
-            .hint(format!(
-                "--nodes-only removes what {title} has left on nodes, and refuses nodes where pods still use it"
-            ))
-            .hint(format!(
-                "--rescue also stops these pods, and deletes the API objects, node conditions and taints of {title}"
-            )));
-    };
-    Ok((target, mode))
+    if mode.is_none() && !cli.nodes.is_empty() {
+        return Err(
+            Error::usage("an installed CNI is removed from all nodes: remove --node")
+                .hint("if it was already deleted from the cluster, add --nodes-only or --rescue"),
+        );
+    }
+    Ok((target, mode.unwrap_or(Mode::Uninstall)))
+}
+
+/// Fails if there is a refusal.
+fn refuse(title: &str, refusals: Vec<Refusal>) -> Result<()> {
+    if refusals.is_empty() {
+        return Ok(());
+    }
+    Err(refusals
+        .into_iter()
+        .fold(refused(title), |error, Refusal { reason, hint }| {
+            error.caused_by(reason).hint(hint)
+        }))
 }
 
 fn refused(title: &str) -> Error {
@@ -114,6 +132,7 @@ struct Run<'a> {
     access: &'a Access,
     removal: &'a Removal<'a>,
     preview: &'a Preview,
+    installed: Option<&'a Installed<'a>>,
 }
 
 impl Run<'_> {
@@ -128,7 +147,7 @@ impl Run<'_> {
             render::preview::show(ui, format, preview);
             self.note_objects();
         }
-        self.warn_of_owners(objects);
+        self.warn_of_owners(objects.filter(|_| self.installed.is_none()));
         if preview.is_empty() {
             let report = Report::default();
             let exit = report.exit(preview, None);
@@ -153,6 +172,11 @@ impl Run<'_> {
             Err(error) => return self.not_started(error),
         };
         let signal = Cell::new(None);
+        if let Some(installed) = self.installed
+            && let Err(error) = installed.empty_nodes(self, &backup, &signal).await
+        {
+            return self.not_started(error);
+        }
         let Some(report) = self
             .until_interrupted(&signal, self.remove(objects, &backup, &signal))
             .await
@@ -161,31 +185,47 @@ impl Run<'_> {
             let error = Error::new(signal.get().unwrap_or(Exit::Interrupted), text);
             return Err(error.hint(CONTINUE));
         };
-        let exit = report.exit(preview, signal.get());
+        let restored = match self.installed {
+            Some(installed) => installed.restore(self, report.exit(preview, signal.get())).await,
+            None => Ok(()),
+        };
+        let exit = restored
+            .as_ref()
+            .map_or_else(Error::exit, |()| report.exit(preview, signal.get()));
         render::report::end(ui, preview, &report);
         if format.is_document() {
             render::document::show(ui, format, dry_run, preview, &report, exit)?;
         }
         match signal.get() {
             Some(signal) => Err(Error::new(signal, "interrupted").hint(CONTINUE)),
-            None => Ok(exit),
+            None => restored.map(|()| exit),
         }
     }
 
-    /// Creates the folder for the backup, and asks the user.
+    /// Creates the folder for the backup, asks the user, and makes the last check.
     async fn confirmed(&self) -> Result<Backup> {
-        let flag = format!("--{}", self.preview.mode.name());
+        let flag = match self.preview.mode {
+            Mode::Uninstall => format!("the removal of {}", self.preview.title),
+            mode => format!("--{}", mode.name()),
+        };
         let asks = self.ui.must_confirm(self.cli.removal.yes, &flag)?;
-        let cluster = self.access.connection.cluster_uid().await;
-        let backup = Backup::new("cni-purge", &cluster, Timestamp::now())?;
+        let cluster = match &self.access.connection {
+            Some(connection) => connection.cluster_uid().await,
+            None => "no-cluster".to_owned(),
+        };
+        // Evicted pods get their own folder, so that their restore does not install the CNI. Its name has a later second.
+        let backup = Backup::new("cni-purge", &cluster, Timestamp::now() - Duration::from_secs(1))?;
         backup.prepare().map_err(|error| error.with_exit(Exit::Refused))?;
         if asks {
             self.ui.confirm_or_cancel(&escape(&self.preview.question()))?;
         }
+        if let Some(installed) = self.installed {
+            installed.prove_del(self).await?;
+        }
         Ok(backup)
     }
 
-    /// Ends the run before its first change. A document shows what it would have removed.
+    /// Ends the run before nodes are cleaned. A document shows what it would have removed.
     fn not_started(&self, error: Error) -> Result<Exit> {
         let (format, dry_run) = (self.cli.output.unwrap_or_default(), self.cli.removal.dry_run());
         if format.is_document() {

@@ -58,6 +58,8 @@
       - aggregate-traceflows-edit
       - aggregate-traceflows-view
     clusterrolebindings.rbac.authorization.k8s.io: [antctl, antrea-agent, antrea-controller]
+  enforces_policies: true
+  charts: [antrea]
   sources:
     - https://github.com/antrea-io/antrea/blob/main/build/yamls/antrea.yml
     - https://github.com/antrea-io/antrea/blob/main/build/images/scripts/install_cni

@@ -49,6 +49,8 @@
   rules:
     - POSTROUTING -m set --match-set felix-masq-ipam-pools src -m set ! --match-set felix-all-ipam-pools dst -j MASQUERADE
     - POSTROUTING -o tunl0 -m addrtype ! --src-type LOCAL --limit-iface-out -m addrtype --src-type LOCAL -j MASQUERADE
+  # They set or accept its default mark.
+  hidden_rules: ['.*mark .*0x0*10000( .*)?']
   sets: ['cali[46]0.+', 'cali[46]t[0-9]+']
   nft:
     - {family: ip, name: calico}
@@ -118,7 +120,25 @@
       - calico-apiserver-delegate-auth
       - calico-apiserver-webhook-reader
       - calico-extension-apiserver-auth-access
+  enforces_policies: true
+  charts: [calico, tigera-operator]
+  operator:
+    deployment: tigera-operator/tigera-operator
+    # As the hook of its chart before an uninstall. The Installation has a finalizer for each of the others.
+    resources:
+      - whiskers.operator.tigera.io
+      - goldmanes.operator.tigera.io
+      - gatewayapis.operator.tigera.io
+      - installations.operator.tigera.io
+      - apiservers.operator.tigera.io
+    objects:
+      deployments.apps: [tigera-operator/tigera-operator]
+      serviceaccounts: [tigera-operator/tigera-operator]
+      rolebindings.rbac.authorization.k8s.io: [tigera-operator/tigera-operator-secrets]
+      clusterroles.rbac.authorization.k8s.io: [tigera-operator, tigera-operator-secrets]
+      clusterrolebindings.rbac.authorization.k8s.io: [tigera-operator]
   sources:
+    - https://github.com/tigera/operator/blob/master/pkg/controller/installation/core_controller.go
     - https://github.com/projectcalico/calico/tree/master/manifests
     - https://github.com/projectcalico/calico/blob/master/kube-controllers/pkg/controllers/ippool/pool_controller.go
     - https://github.com/projectcalico/calico/blob/master/felix/rules/rule_defs.go

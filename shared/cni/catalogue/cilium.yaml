@@ -7,7 +7,7 @@
   processes: [cilium-agent]
   plugins: [cilium-cni]
   networks: [cilium]
-  # Files that end with `.cilium_bak` are not listed: they belong to other CNIs, and Cilium has only renamed them.
+  renames: .cilium_bak
   configs: ['[0-9]{2}-cilium(-cni)?\.conf(list)?']
   files:
     - /run/cilium
@@ -21,6 +21,8 @@
     - {name: cilium_wg0, kind: wireguard}
     - {name: cilium_ipip4, kind: ipip}
     - {name: cilium_ipip6, kind: ip6tnl}
+    - {name: cilium_tunl, kind: ipip, original: tunl0}
+    - {name: cilium_ip6tnl, kind: ip6tnl, original: ip6tnl0}
     - {name: cilium_sit, kind: sit}
     - {name: 'lxc([0-9a-f]{12}|_health)', kind: veth}
     - {name: 'lxc([0-9a-f]{12}|_health)', kind: netkit}
@@ -66,6 +68,8 @@
     rolebindings.rbac.authorization.k8s.io: [kube-system/cilium-config-agent]
     clusterroles.rbac.authorization.k8s.io: [cilium, cilium-operator, hubble-ui]
     clusterrolebindings.rbac.authorization.k8s.io: [cilium, cilium-operator, hubble-ui]
+  enforces_policies: true
+  charts: [cilium]
   sources:
     - https://github.com/cilium/cilium/tree/main/install/kubernetes/cilium/templates
     - https://github.com/cilium/cilium/blob/main/cilium-dbg/cmd/cleanup.go

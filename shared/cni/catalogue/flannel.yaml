@@ -5,8 +5,9 @@
   role: cni
   # Kubespray leaves out `-ds`. Canal runs the same agent.
   daemonsets: ['kube-flannel(-ds(-[a-z0-9]+)?)?', '(rke2-)?canal(-node)?']
-  # K3s has no DaemonSet: Flannel is a part of its own process.
-  processes: [flanneld, k3s, k3s-server, k3s-agent]
+  processes: [flanneld]
+  k3s_off: flannel-backend=none
+  delegates: [bridge, host-local]
   plugins: [flannel]
   networks: [cbr0]
   configs: ['10-flannel\.conf(list)?']
@@ -36,6 +37,7 @@
     serviceaccounts: [kube-flannel/flannel, kube-system/flannel]
     clusterroles.rbac.authorization.k8s.io: [flannel]
     clusterrolebindings.rbac.authorization.k8s.io: [flannel]
+  charts: [flannel]
   sources:
     - https://github.com/flannel-io/flannel/blob/master/Documentation/kube-flannel.yml
     - https://github.com/flannel-io/flannel/blob/master/pkg/trafficmngr/iptables/iptables.go

@@ -40,6 +40,8 @@
       - kube-system/kube-ovn-monitor
       - kube-system/kube-ovn-pinger
     configmaps: [kube-system/ovn-vpc-nat-config, kube-system/ovn-vpc-nat-gw-config]
+  enforces_policies: true
+  charts: [kube-ovn]
   sources:
     - https://github.com/kubeovn/kube-ovn/blob/master/dist/images/cleanup.sh
     - https://github.com/kubeovn/kube-ovn/blob/master/dist/images/uninstall.sh

@@ -5,6 +5,8 @@
   role: cni
   daemonsets: [kube-router]
   processes: [kube-router]
+  # K3s enforces NetworkPolicies with it.
+  k3s_off: disable-network-policy
   networks: [mynet]
   configs: ['10-kuberouter\.conf(list)?']
   files: [/var/lib/kube-router]
@@ -35,13 +37,17 @@
     - {family: ip6, name: kube-router-filter-ipv6}
   protocols: ['17']
   # Its tables have names if it could write them to rt_tables of the node.
-  policy_rules: ['from [0-9a-f.:]+/[0-9]+ lookup (kube-router|77)', 'from all lookup (external_ip|79)']
+  policy_rules:
+    - 'from [0-9a-f.:]+/[0-9]+ lookup (kube-router|77)'
+    - from all fwmark 0x[0-9a-f]+ lookup (kube-router-dsr|78)
+    - from all lookup (external_ip|79)
   annotations: [kube-router.io/]
   objects:
     configmaps: [kube-system/kube-router-cfg]
     serviceaccounts: [kube-system/kube-router]
     clusterroles.rbac.authorization.k8s.io: [kube-router]
     clusterrolebindings.rbac.authorization.k8s.io: [kube-router]
+  enforces_policies: true
   sources:
     - https://github.com/cloudnativelabs/kube-router/blob/master/daemonset/generic-kuberouter-all-features.yaml
     - https://github.com/cloudnativelabs/kube-router/blob/master/pkg/controllers/netpol/network_policy_controller.go

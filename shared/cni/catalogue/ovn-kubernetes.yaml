@@ -38,6 +38,7 @@
     serviceaccounts: [ovn-kubernetes/ovnkube-cluster-manager, ovn-kubernetes/ovnkube-identity]
     clusterroles.rbac.authorization.k8s.io: [ovnkube-cluster-manager, ovnkube-identity]
     clusterrolebindings.rbac.authorization.k8s.io: [ovnkube-cluster-manager, ovnkube-identity]
+  enforces_policies: true
   sources:
     - https://github.com/ovn-kubernetes/ovn-kubernetes/tree/master/helm/ovn-kubernetes
     - https://github.com/ovn-kubernetes/ovn-kubernetes/blob/master/go-controller/pkg/node/gateway_iptables.go

@@ -40,6 +40,7 @@
     rolebindings.rbac.authorization.k8s.io: [kube-system/weave-net]
     clusterroles.rbac.authorization.k8s.io: [weave-net]
     clusterrolebindings.rbac.authorization.k8s.io: [weave-net]
+  enforces_policies: true
   sources:
     - https://github.com/weaveworks/weave/blob/master/prog/weave-kube/weave-daemonset-k8s-1.11.yaml
     - https://github.com/weaveworks/weave/blob/master/net/bridge.go

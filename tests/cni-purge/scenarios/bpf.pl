@@ -19,6 +19,10 @@ my $created;
 if ($kind eq 'map') {
 	# An array with one element of 4 bytes.
 	$created = bpf(0, pack 'L7a16', 2, 4, 4, 1, 0, 0, 0, $name);
+} elsif ($kind eq 'socket') {
+	# For a cgroup. It allows each new socket: `r0 = 1; exit`.
+	my ($code, $license) = (pack('CCsl' x 2, 0xb7, 0, 0, 1, 0x95, 0, 0, 0), 'GPL');
+	$created = bpf(5, pack 'L2p2L2QL2a16', 9, 2, $code, $license, 0, 0, 0, 0, 0, $name);
 } else {
 	# It returns TC_ACT_UNSPEC: `r0 = -1; exit`.
 	my ($code, $license) = (pack('CCsl' x 2, 0xb7, 0, 0, -1, 0x95, 0, 0, 0), 'GPL');

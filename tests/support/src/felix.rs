@@ -1,7 +1,7 @@
 //! Calico on light hosts: its real agent (Felix), its real CNI plugin and its real manifest.
 //!
-//! In a cluster, Felix runs in the pods of the DaemonSet `calico-node`. kwok simulates these pods, so Felix runs beside
-//! them.
+//! In a cluster, Felix runs in the pods of the DaemonSet `calico-node`. So it does with real kubelets
+//! ([`Cluster::run_calico`]). kwok only simulates these pods, so there Felix runs beside them.
 
 use std::fs;
 use std::process::Command;
@@ -51,6 +51,65 @@ impl Cluster {
         object("IPPool", "default-ipv4-ippool", pool);
     }
 
+    /// Installs Calico on hosts with a [`Kubelet`](crate::Kubelet). Felix runs in the pods of its DaemonSet, and ends with them.
+    /// There is no image, so they use the programs of their hosts.
+    pub fn run_calico(&self, hosts: &Hosts) {
+        const FOLDERS: [&str; 9] = [
+            "/usr",
+            "/lib",
+            "/lib64",
+            "/etc/alternatives",
+            "/etc/protocols",
+            "/root",
+            "/srv",
+            "/var/lib/calico",
+            "/etc/cni/net.d",
+        ];
+        self.install_calico();
+        for host in hosts.iter() {
+            prepare(self, host);
+            add_config(self, host);
+        }
+        let name = |path: &str| path.replace(['/', '.'], "");
+        let run = format!("trap exit TERM; {{ {}; }} & wait", script("NFT"));
+        let felix = json!({"name": "calico-node", "image": "pause", "imagePullPolicy": "Never",
+            "command": ["/usr/bin/sh", "-c", run], "securityContext": {"privileged": true},
+            "volumeMounts": FOLDERS.map(|path| json!({"name": name(path), "mountPath": path}))});
+        let pod = json!({"initContainers": null, "containers": [felix], "terminationGracePeriodSeconds": 5,
+            "volumes": FOLDERS.map(|path| json!({"name": name(path), "hostPath": {"path": path}}))});
+        self.patch(
+            "apps/v1/DaemonSet",
+            "kube-system",
+            "calico-node",
+            json!({"spec": {"template": {"spec": pod}}}),
+        );
+        for host in hosts.iter() {
+            wait_for(format!("Felix on {}", host.name), DEFAULT_TIMEOUT, || {
+                let ran = host.exec(&["sh", "-c", "ip link show vxlan.calico && iptables-nft -S cali-FORWARD"]);
+                (ran.code == Some(0)).then_some(())
+            });
+        }
+    }
+
+    /// Runs a Deployment `web` in the namespace `default` on real kubelets, with a budget that allows one disruption.
+    pub fn run_web(&self, replicas: usize) {
+        let (metadata, labels) = (json!({"name": "web", "namespace": "default"}), json!({"app": "web"}));
+        let pod = json!({"automountServiceAccountToken": false,
+            "containers": [{"name": "app", "image": "pause", "imagePullPolicy": "Never"}]});
+        self.create(
+            json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": {"replicas": replicas,
+            "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}}}),
+        );
+        self.create(
+            json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": metadata,
+            "spec": {"minAvailable": replicas - 1, "selector": {"matchLabels": labels}}}),
+        );
+        wait_for("the pods of web", DEFAULT_TIMEOUT, || {
+            let budget = self.get("policy/v1/PodDisruptionBudget", "default", "web")?;
+            (budget["status"]["disruptionsAllowed"] == 1).then_some(())
+        });
+    }
+
     /// Deletes Calico, but nothing on its nodes: `kubectl delete -f calico.yaml`.
     pub fn delete_calico(&self) {
         self.calico_manifest(&["delete", "--wait=false"]);
@@ -76,38 +135,11 @@ pub struct Felix<'a> {
 impl<'a> Felix<'a> {
     /// Starts it on a host that has a Node with the same name. `backend` is that of iptables: `NFT` or `Legacy`.
     pub fn start(cluster: &Cluster, hosts: &Hosts, host: &'a TestHost, backend: &str) -> Self {
-        // In a real pod, other programs choose these addresses before Felix starts.
-        let addresses = json!({
-            "projectcalico.org/IPv4Address": format!("{}/24", host.ip),
-            "projectcalico.org/IPv4VXLANTunnelAddr": format!("10.244.0.{}", host.ip.octets()[3]),
-        });
-        let patch = json!({"metadata": {"annotations": addresses}});
-        cluster.patch("v1/Node", "", &host.name, patch);
-        host.install("calico-felix", "/usr/local/bin/calico-felix");
-        for plugin in ["calico", "calico-ipam"] {
-            host.install("calico", &format!("/opt/cni/bin/{plugin}"));
-        }
-        // Also in a real pod, this file exists before Felix starts.
-        let state = host.root().join("var/lib/calico");
-        fs::create_dir_all(&state).unwrap();
-        fs::write(state.join("nodename"), &host.name).unwrap();
-        log_in(cluster, host, KUBECONFIG, "calico-node");
+        prepare(cluster, host);
 
-        let settings = [
-            format!("KUBECONFIG={KUBECONFIG}"),
-            "FELIX_DATASTORETYPE=kubernetes".to_owned(),
-            format!("FELIX_FELIXHOSTNAME={}", host.name),
-            format!("FELIX_IPTABLESBACKEND={backend}"),
-            "FELIX_VXLANENABLED=true".to_owned(),
-            "FELIX_HEALTHENABLED=false".to_owned(),
-            "FELIX_USAGEREPORTINGENABLED=false".to_owned(),
-            // It is built without cgo, and would crash when it looks for old BPF programs.
-            "FELIX_XDPENABLED=false FELIX_DebugSkipCTLBCleanup=true".to_owned(),
-        ];
-        let script = format!("export {}; {RUN}", settings.join(" "));
         Self {
             host,
-            session: uplink::run(cluster, hosts, host, &script),
+            session: uplink::run(cluster, hosts, host, &script(backend)),
         }
     }
 
@@ -122,7 +154,7 @@ impl<'a> Felix<'a> {
         let spec = json!({"nodeName": self.host.name, "containers": [{"name": "app", "image": "app"}]});
         let metadata = json!({"name": name, "namespace": "default"});
         cluster.create(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}));
-        let network: Value = serde_json::from_str(&self.network(cluster, KUBECONFIG)).unwrap();
+        let network: Value = serde_json::from_str(&network(cluster, self.host, KUBECONFIG)).unwrap();
         let mut plugin = network["plugins"][0].clone();
         for field in ["name", "cniVersion"] {
             plugin[field] = network[field].clone();
@@ -132,21 +164,28 @@ impl<'a> Felix<'a> {
 
     /// Writes the CNI configuration and the kubeconfig of the plugin, as the first container of the real pod does.
     pub fn add_config(&self, cluster: &Cluster) {
-        let folder = self.host.root().join("etc/cni/net.d");
-        fs::create_dir_all(&folder).unwrap();
-        log_in(cluster, self.host, PLUGIN_KUBECONFIG, "calico-cni-plugin");
-        let network = self.network(cluster, PLUGIN_KUBECONFIG);
-        fs::write(folder.join("10-calico.conflist"), network).unwrap();
+        add_config(cluster, self.host);
     }
+}
 
-    /// The CNI configuration in the manifest, for this host.
-    fn network(&self, cluster: &Cluster, kubeconfig: &str) -> String {
-        let config = cluster.get("v1/ConfigMap", "kube-system", "calico-config").unwrap();
-        let text = config["data"]["cni_network_config"].as_str().unwrap();
-        text.replace("__KUBERNETES_NODE_NAME__", &self.host.name)
-            .replace("__KUBECONFIG_FILEPATH__", kubeconfig)
-            .replace("__CNI_MTU__", "0")
-    }
+fn add_config(cluster: &Cluster, host: &TestHost) {
+    let folder = host.root().join("etc/cni/net.d");
+    fs::create_dir_all(&folder).unwrap();
+    log_in(cluster, host, PLUGIN_KUBECONFIG, "calico-cni-plugin");
+    fs::write(
+        folder.join("10-calico.conflist"),
+        network(cluster, host, PLUGIN_KUBECONFIG),
+    )
+    .unwrap();
+}
+
+/// The CNI configuration in the manifest, for this host.
+fn network(cluster: &Cluster, host: &TestHost, kubeconfig: &str) -> String {
+    let config = cluster.get("v1/ConfigMap", "kube-system", "calico-config").unwrap();
+    let text = config["data"]["cni_network_config"].as_str().unwrap();
+    text.replace("__KUBERNETES_NODE_NAME__", &host.name)
+        .replace("__KUBECONFIG_FILEPATH__", kubeconfig)
+        .replace("__CNI_MTU__", "0")
 }
 
 impl Drop for Felix<'_> {
@@ -163,4 +202,40 @@ impl Drop for Felix<'_> {
 fn log_in(cluster: &Cluster, host: &TestHost, path: &str, account: &str) {
     let token = cluster.token_for("kube-system", account, Duration::from_secs(3600));
     uplink::log_in(cluster, host, path, account, &json!({"token": token}));
+}
+
+/// Does what the other programs in a real pod do before Felix starts.
+fn prepare(cluster: &Cluster, host: &TestHost) {
+    // In a real pod, other programs choose these addresses before Felix starts.
+    let addresses = json!({
+        "projectcalico.org/IPv4Address": format!("{}/24", host.ip),
+        "projectcalico.org/IPv4VXLANTunnelAddr": format!("10.244.0.{}", host.ip.octets()[3]),
+    });
+    let patch = json!({"metadata": {"annotations": addresses}});
+    cluster.patch("v1/Node", "", &host.name, patch);
+    host.install("calico-felix", "/usr/local/bin/calico-felix");
+    for plugin in ["calico", "calico-ipam"] {
+        host.install("calico", &format!("/opt/cni/bin/{plugin}"));
+    }
+    // Also in a real pod, this file exists before Felix starts.
+    let state = host.root().join("var/lib/calico");
+    fs::create_dir_all(&state).unwrap();
+    fs::write(state.join("nodename"), &host.name).unwrap();
+    log_in(cluster, host, KUBECONFIG, "calico-node");
+}
+
+/// The script that runs Felix.
+fn script(backend: &str) -> String {
+    let settings = [
+        format!("KUBECONFIG={KUBECONFIG}"),
+        "FELIX_DATASTORETYPE=kubernetes".to_owned(),
+        "FELIX_FELIXHOSTNAME=$(cat /var/lib/calico/nodename)".to_owned(),
+        format!("FELIX_IPTABLESBACKEND={backend}"),
+        "FELIX_VXLANENABLED=true".to_owned(),
+        "FELIX_HEALTHENABLED=false".to_owned(),
+        "FELIX_USAGEREPORTINGENABLED=false".to_owned(),
+        // It is built without cgo, and would crash when it looks for old BPF programs.
+        "FELIX_XDPENABLED=false FELIX_DebugSkipCTLBCleanup=true".to_owned(),
+    ];
+    format!("export {}; {RUN}", settings.join(" "))
 }

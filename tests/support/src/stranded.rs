@@ -1,4 +1,4 @@
-//! Pods that cannot stop, because Calico was deleted while they were running. For the demo, and for the tests of
+//! Pods that cannot stop, because Calico was deleted while they were running. For the tests of
 //! `cni-purge --rescue`.
 
 use std::collections::BTreeSet;

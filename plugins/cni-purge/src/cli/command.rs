@@ -19,7 +19,7 @@ pub enum Wanted<'a> {
     Doctor,
     /// The description of a check or a CNI, or a list of both.
     Explain(Option<&'a str>),
-    /// The removal of a CNI. Without a mode, the command line is not complete. Only the catalogue knows whether the
+    /// The removal of a CNI. Without a mode, that of an installed one. Only the catalogue knows whether the
     /// name is a CNI.
     Remove(&'a str, Option<Mode>),
 }
@@ -46,7 +46,7 @@ impl Cli {
         }
         let is_other = matches!(words.as_slice(), [] | ["list" | "doctor" | "explain", ..]);
         if is_other && self.removal != RemovalArgs::default() {
-            return usage("--nodes-only, --rescue, --yes and --dry-run need the name of a CNI, and no command");
+            return usage("removal options, such as --yes and --dry-run, need the name of a CNI, and no command");
         }
         match words.as_slice() {
             [] | ["help", ..] => Ok(Wanted::Help),
@@ -62,9 +62,17 @@ impl Cli {
             ["explain", word] => Ok(Wanted::Explain(Some(word))),
             ["explain", ..] => usage("explain takes one check or CNI"),
             [_] if self.no_ssh => usage("a CNI is removed from nodes by SSH: remove --no-ssh"),
+            [_] if self.removal.no_cluster && (!self.removal.nodes_only || self.ssh.ssh_hosts.is_empty()) => {
+                usage("--no-cluster needs --nodes-only and --ssh-host=NAME=ADDRESS")
+            }
             [cni] => Ok(Wanted::Remove(cni, self.removal.mode())),
             [first, second, ..] => Err(self.unexpected(first, second).hint(hint)),
         }
+    }
+
+    /// Whether the command removes a CNI.
+    pub fn is_removal(&self) -> bool {
+        matches!(self.wanted(), Ok(Wanted::Remove(..)))
     }
 
     /// Why there must be no second argument.

@@ -43,7 +43,16 @@ pub fn without_refused_flags(command: Command) -> Command {
 fn is_refused(word: &str, flag: &str) -> bool {
     match flag {
         "only" | "skip" => word != "doctor",
-        "nodes_only" | "rescue" | "yes" | "dry_run" => COMMANDS.contains(&word),
+        "nodes_only"
+        | "rescue"
+        | "yes"
+        | "dry_run"
+        | "force"
+        | "delete_emptydir_data"
+        | "owner_suspended"
+        | "drain_timeout"
+        | "take_over"
+        | "no_cluster" => COMMANDS.contains(&word),
         "no_ssh" => !matches!(word, "doctor" | "list"),
         "nodes" | "sudo" => word == "explain",
         flag => flag.starts_with("ssh_") && word == "explain",

@@ -24,6 +24,10 @@ use crate::checks;
 
 const EXAMPLES: &str = "\
 Examples:
+  # Remove Calico: show what would happen, then do it
+  kubectl cni-purge calico --sudo --dry-run=client
+  kubectl cni-purge calico --sudo
+
   # Show which CNIs are on each node, and what removed ones left behind
   kubectl cni-purge list --sudo
 
@@ -59,13 +63,13 @@ Exit codes:
   0 done; doctor: no finding of level WARN or CRIT
   1 failed, or findings   2 usage   3 refused, nothing was changed
   4 something is left or could not be read, and is listed
-  130 interrupted   143 terminated";
+  5 --drain-timeout expired   130 interrupted   143 terminated";
 
-/// Show the CNIs of each node, and remove what a deleted CNI has left behind.
+/// Remove a CNI in the order that works, and find problems of the pod network.
 ///
-/// list, doctor and explain change nothing. With the name of a CNI, --nodes-only or --rescue removes it. Its DaemonSet
-/// must already be deleted. All nodes are read and changed by SSH, at the same time. That needs root there: add --sudo,
-/// or log in as root.
+/// With the name of a CNI, its pods leave first, then its agent, what it has on nodes, and its API objects. If it was
+/// already deleted, add --rescue or --nodes-only. list, doctor and explain change nothing. Nodes are read and changed by
+/// SSH. That needs root there: add --sudo, or log in as root.
 #[derive(Parser, Debug)]
 #[command(
     name = "kubectl-cni_purge",
@@ -76,7 +80,7 @@ Exit codes:
     mut_args = upkeep::args::switch,
     override_usage = "kubectl cni-purge list [CNI...] [flags]\n       kubectl cni-purge doctor [flags]\n       \
                       kubectl cni-purge explain [CHECK|CNI]\n       \
-                      kubectl cni-purge CNI --nodes-only|--rescue [flags]"
+                      kubectl cni-purge CNI [--nodes-only|--rescue] [flags]"
 )]
 pub struct Cli {
     /// "list CNI..."; "doctor"; "explain CHECK|CNI"; "CNI"

@@ -1,10 +1,12 @@
 //! The flags for the removal of a CNI.
 
+use std::time::Duration;
+
 use clap::{
     ValueEnum as _,
     builder::{PossibleValuesParser, TypedValueParser},
 };
-use upkeep::args::DryRun;
+use upkeep::args::{DryRun, parse_duration};
 
 use crate::decide::target::Mode;
 
@@ -12,13 +14,37 @@ use crate::decide::target::Mode;
 #[derive(clap::Args, Debug, Clone, Default, PartialEq, Eq)]
 #[command(next_help_heading = "Removal options")]
 pub struct RemovalArgs {
-    /// Remove what the CNI has left on nodes. Refuse nodes where pods still use it
+    /// For a deleted CNI: remove what it has left on nodes. Refuse nodes where pods still use it
     #[arg(long, conflicts_with = "rescue")]
     pub nodes_only: bool,
 
-    /// Also stop the pods that still use the CNI, and delete its API objects, node conditions and taints
+    /// For a deleted CNI: also stop the pods that still use it, and delete its API objects, node conditions and taints
     #[arg(long)]
     pub rescue: bool,
+
+    /// Also evict pods that no controller re-creates, after a backup
+    #[arg(long, conflicts_with = "nodes_only")]
+    pub force: bool,
+
+    /// Also evict pods with emptyDir volumes, whose data is deleted
+    #[arg(long, alias = "delete-local-data", conflicts_with = "nodes_only")]
+    pub delete_emptydir_data: bool,
+
+    /// Confirm that Argo CD, Flux or a similar tool no longer installs the CNI
+    #[arg(long, conflicts_with = "nodes_only")]
+    pub owner_suspended: bool,
+
+    /// Time limit for the pods to leave a node. Default: none
+    #[arg(long, value_name = "DURATION", value_parser = parse_duration, conflicts_with = "nodes_only")]
+    pub drain_timeout: Option<Duration>,
+
+    /// Continue after these runs, which you know to have ended
+    #[arg(long, value_name = "RUN", value_delimiter = ',', conflicts_with = "nodes_only")]
+    pub take_over: Vec<String>,
+
+    /// With --nodes-only: clean the machines of --ssh-host, which belong to no cluster
+    #[arg(long)]
+    pub no_cluster: bool,
 
     /// Remove the CNI without asking for confirmation
     #[arg(long, short = 'y')]

@@ -4,15 +4,20 @@ use std::cell::Cell;
 
 use futures::future::join_all;
 use tokio::sync::{OnceCell, Semaphore};
-use upkeep::{Exit, backup::Backup, signals::Signals, ui::escape};
+use upkeep::{Exit, backup::Backup, client::Connection, signals::Signals, ui::escape};
 
-use super::Run;
+use super::{Installed, Run};
 use crate::{
     access::Pending,
     act::{self, Cleaner},
+    catalogue::Entry,
     decide::{
         gates::cluster_refusals,
-        removal::outcome::{ObjectLeft, Outcome, Report},
+        removal::{
+            Removal,
+            outcome::{ObjectLeft, Outcome, Report},
+        },
+        target::Mode,
     },
     facts::Objects,
     gather,
@@ -30,24 +35,42 @@ impl Run<'_> {
         let (preview, format) = (self.preview, self.cli.output.unwrap_or_default());
         let patterns = self.removal.catalogue.files();
         let pending = Pending::default();
-        let cleaner = Cleaner {
-            removal: self.removal,
-            patterns: &patterns,
-            limit: self.cli.timeout,
-            backup,
-            unconfirmed: Semaphore::new(act::UNCONFIRMED),
-            api: &self.access.connection,
-            was_ready: OnceCell::new(),
-            signal,
-            ui: self.ui,
-            at: &|node, step| pending.step(&escape(node), step),
+        let has_agent = self.installed.is_some_and(Installed::has_agent);
+        if let Some(installed) = self.installed
+            && let Err(left) = installed.delete_agent(self, backup, signal).await
+        {
+            return Report {
+                nodes: Vec::new(),
+                objects: vec![left],
+                backup: Some(backup.folder().display().to_string()),
+            };
+        }
+        // From here on, an agent that still runs is a refusal.
+        let deleted = Removal {
+            mode: Mode::Rescue,
+            ..*self.removal
         };
+        let at = |node: &str, step: &'static str| pending.step(&escape(node), step);
+        let mut cleaner = self.cleaner(&patterns, backup, signal, &at);
+        if has_agent {
+            cleaner.removal = &deleted;
+        }
         let names = act::names(preview.nodes.iter().map(|plan| plan.node.as_str()));
         let work = preview.nodes.iter().zip(&names).map(async |(plan, name)| {
-            let mut machines = self.access.machines.iter();
-            let machine = machines.find(|machine| machine.node == plan.node)?;
-            let host = self.access.host(machine)?;
-            let work = cleaner.clean(&host, plan, name);
+            let host = self.access.host(&plan.node)?;
+            let work = async {
+                if has_agent {
+                    cleaner.agent_ended(&host).await;
+                }
+                cleaner
+                    .clean(
+                        &host,
+                        plan,
+                        name,
+                        self.access.seen.get(&plan.node).filter(|_| !has_agent),
+                    )
+                    .await
+            };
             let outcome = pending.until(&escape(&plan.node), work).await;
             let flags = self.cli.flags_for(&plan.node);
             render::report::node(self.ui, format, &preview.cni, &flags, &outcome);
@@ -56,11 +79,13 @@ impl Run<'_> {
         let line = |nodes: &str| format!("removing {} from {nodes}", escape(&preview.title));
         let outcomes = pending.show(self.ui, self.access.hosts.as_ref(), line, join_all(work));
         let nodes: Vec<Outcome> = outcomes.await.into_iter().flatten().collect();
-        let mut left = match objects.filter(|objects| !objects.is_empty()) {
-            Some(objects) => self.remove_objects(objects, &nodes, backup, signal).await,
-            None => Vec::new(),
-        };
-        left.extend(self.hung_pods(&nodes, signal).await);
+        let mut left = Vec::new();
+        if let Some(api) = &self.access.connection {
+            if let Some(objects) = objects.filter(|objects| has_agent || !objects.is_empty()) {
+                left = self.remove_objects(api, objects, &nodes, backup, signal).await;
+            }
+            left.extend(self.hung_pods(api, &nodes, signal).await);
+        }
         let has_files = backup.folder().read_dir().is_ok_and(|mut files| files.next().is_some());
         Report {
             nodes,
@@ -69,14 +94,35 @@ impl Run<'_> {
         }
     }
 
+    pub(super) fn cleaner<'a>(
+        &'a self,
+        patterns: &'a [String],
+        backup: &'a Backup,
+        signal: &'a Cell<Option<Exit>>,
+        at: &'a dyn Fn(&str, &'static str),
+    ) -> Cleaner<'a> {
+        Cleaner {
+            removal: self.removal,
+            patterns,
+            limit: self.cli.timeout,
+            backup,
+            unconfirmed: Semaphore::new(act::UNCONFIRMED),
+            api: self.access.connection.as_ref(),
+            was_ready: OnceCell::new(),
+            signal,
+            ui: self.ui,
+            at,
+        }
+    }
+
     /// Waits until kubelets have deleted the pods that could not stop. Returns those that still exist.
-    async fn hung_pods(&self, outcomes: &[Outcome], signal: &Cell<Option<Exit>>) -> Vec<ObjectLeft> {
+    async fn hung_pods(&self, api: &Connection, outcomes: &[Outcome], signal: &Cell<Option<Exit>>) -> Vec<ObjectLeft> {
         let stopped = self.preview.stopped(outcomes);
         if stopped.is_empty() || signal.get().is_some() {
             return Vec::new();
         }
         let pending = Pending::default();
-        let work = act::pods::deleted(&self.access.connection, &stopped);
+        let work = act::pods::deleted(api, &stopped);
         let work = pending.until("the Terminating pods", work);
         let line = |pods: &str| format!("waiting until kubelet has deleted {pods}");
         let mut signals = Signals::new();
@@ -96,8 +142,8 @@ impl Run<'_> {
 
     /// Whether the CNI is installed by now, or that is unknown. The nodes can have needed an hour, and tools such as Argo CD
     /// create again what a user has deleted. Then the objects are in use.
-    async fn installed_again(&self) -> Option<String> {
-        let cluster = gather::cluster::read(&self.access.connection, self.removal.catalogue).await;
+    async fn installed_again(&self, api: &Connection) -> Option<String> {
+        let cluster = gather::cluster::read(api, self.removal.catalogue).await;
         let refusals = cluster_refusals(&cluster, self.removal.target);
         refusals.into_iter().next().map(|refusal| refusal.reason)
     }
@@ -105,6 +151,7 @@ impl Run<'_> {
     /// Deletes the API objects, if no node has anything of the CNI any more. Returns those that stay.
     async fn remove_objects(
         &self,
+        api: &Connection,
         objects: &Objects,
         outcomes: &[Outcome],
         backup: &Backup,
@@ -112,11 +159,30 @@ impl Run<'_> {
     ) -> Vec<ObjectLeft> {
         let not_clean = self.preview.not_clean(outcomes);
         let reason = match not_clean.is_empty() {
-            true => self.installed_again().await,
+            true => self.installed_again(api).await,
             false => Some(render::objects_stay(self.preview, &not_clean)),
         };
         let Some(reason) = reason else {
-            return act::objects::remove(&self.access.connection, objects, backup, self.ui, signal).await;
+            let entries: Vec<&Entry> = self.removal.target.entries().collect();
+            return match gather::objects::on_nodes(api, &entries).await {
+                Ok(nodes) => {
+                    act::objects::remove(
+                        api,
+                        &Objects {
+                            nodes,
+                            ..objects.clone()
+                        },
+                        backup,
+                        self.ui,
+                        signal,
+                    )
+                    .await
+                }
+                Err(reason) => vec![ObjectLeft {
+                    name: "all".to_owned(),
+                    reason,
+                }],
+            };
         };
         let nodes = objects.nodes.iter().map(|residue| format!("node/{}", residue.node));
         let names = objects.names().into_iter().chain(nodes);

@@ -9,6 +9,8 @@ pub fn text(item: &Item) -> String {
         Item::Link(link) => link.name.clone(),
         Item::Chain(table, name) => format!("{table} {name}"),
         Item::Rule(table, rule) => format!("{table} {} {}", rule.chain, String::from_utf8_lossy(&rule.spec)),
+        Item::Hidden(table, rule) => format!("{table} {} handle {}", rule.chain, rule.handle),
+        Item::Renamed(path, _) => path.clone(),
         Item::Set(set) => set.name.clone(),
         Item::Nft(table) => format!("{} {}", table.family, table.name),
         Item::Route(route) => self::route(route),

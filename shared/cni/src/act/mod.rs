@@ -1,5 +1,6 @@
 //! Removes a CNI from nodes: reads a node, decides the next step, makes it, and reads the node again.
 
+mod detach;
 pub mod node;
 pub mod objects;
 pub mod pods;
@@ -22,13 +23,16 @@ use crate::{
         },
     },
     facts::Local,
-    gather,
+    gather::{self, node::Seen},
 };
 
 /// How many steps are made on a node. Other programs can change it at the same time.
 const ROUNDS: usize = 5;
 /// The time limit of a step. A container runtime can need half a minute for each pod, and a node can have hundreds.
 const STEP: Duration = Duration::from_secs(900);
+
+/// For how long the reading for the preview is good enough for the first step.
+const FRESH: Duration = Duration::from_secs(5);
 
 /// How many nodes wait for a confirmation at the same time: as many as there can be logins. If a login had to wait for those to
 /// other nodes, its node would undo the changes.
@@ -46,8 +50,8 @@ pub struct Cleaner<'a> {
     pub backup: &'a Backup,
     /// [`UNCONFIRMED`] permits.
     pub unconfirmed: Semaphore,
-    /// The API server.
-    pub api: &'a Connection,
+    /// The API server, if the nodes have one.
+    pub api: Option<&'a Connection>,
     /// Whether it was ready before the first node has switched off something. Only then, no node may change that.
     pub was_ready: OnceCell<bool>,
     /// The signal that ends the run. After it, no new step begins.
@@ -63,11 +67,19 @@ type Left = (BTreeMap<&'static str, usize>, Vec<Reason>);
 
 impl Cleaner<'_> {
     /// Saves the state of a node, and removes the CNI from it. `plan` is what the user has confirmed, `name` the
-    /// beginning of the names of its files.
-    pub async fn clean(&self, host: &Host, plan: &NodePlan, name: &str) -> Outcome {
+    /// beginning of the names of its files. `seen` saves the first reading, if it is fresh.
+    pub async fn clean(&self, host: &Host, plan: &NodePlan, name: &str, seen: Option<&Seen>) -> Outcome {
         (self.at)(host.node(), "connecting");
         let (left, reasons) = match node::idle(host, STEP, self.ui).await {
-            Ok(()) => self.remove(host, plan, name).await,
+            Ok(has_waited) => {
+                self.remove(
+                    host,
+                    plan,
+                    name,
+                    seen.filter(|seen| !has_waited && seen.at.elapsed() < FRESH),
+                )
+                .await
+            }
             Err(error) => (plan.counts.clone(), vec![error.into()]),
         };
         Outcome::new(&plan.node, &plan.counts, left, reasons)
@@ -83,7 +95,7 @@ impl Cleaner<'_> {
         saved::write(self.backup, name, &saved).map_err(Reason::from)
     }
 
-    async fn remove(&self, host: &Host, plan: &NodePlan, name: &str) -> Left {
+    async fn remove(&self, host: &Host, plan: &NodePlan, name: &str, mut seen: Option<&Seen>) -> Left {
         let mut left = plan.counts.clone();
         let mut said: Vec<Reason> = Vec::new();
         let mut tried = Tried::default();
@@ -100,8 +112,11 @@ impl Cleaner<'_> {
                 return (left, said);
             }
             (self.at)(host.node(), "reading");
-            let (machine, output) = gather::node::read_with_output(host, self.patterns, self.limit).await;
-            let unread = important(slice::from_ref(&machine));
+            let (machine, output) = match seen.take().and_then(|seen| seen.again(host)) {
+                Some(read) => read,
+                None => gather::node::read_with_output(host, self.patterns, self.limit).await,
+            };
+            let unread = important(slice::from_ref(&machine), self.removal.target);
             let Some(local) = machine.local.ok().filter(|local| local.is_root) else {
                 said.extend(unread.into_iter().map(Reason::from));
                 return (left, said);
@@ -111,7 +126,7 @@ impl Cleaner<'_> {
             left.clone_from(&now.counts);
             if now.is_empty() {
                 // Something may still be in a part that could not be read.
-                return (left, unread.into_iter().map(Reason::from).collect());
+                return (left, unread.into_iter().map(Reason::from).chain(now.stays).collect());
             }
             if !now.refusals.is_empty() {
                 return (left, now.refusals.into_iter().map(Reason::from).collect());
@@ -156,8 +171,14 @@ impl Cleaner<'_> {
         if step == Step::Items && !switch_off.is_empty() {
             let permit = self.unconfirmed.acquire().await;
             (self.at)(host.node(), "testing new connections without the CNI");
-            let was_ready = self.was_ready.get_or_init(|| self.api.is_ready()).await;
-            let result = node::switch_off(host, switch_off, was_ready.then_some(self.api), STEP).await;
+            let was_ready = self
+                .was_ready
+                .get_or_init(async || match self.api {
+                    Some(api) => api.is_ready().await,
+                    None => false,
+                })
+                .await;
+            let result = node::switch_off(host, switch_off, self.api.filter(|_| *was_ready), STEP).await;
             drop(permit);
             match result {
                 Ok(SwitchedOff::Confirmed(failures)) if failures.is_empty() => {}

@@ -77,6 +77,9 @@ pub struct Entry {
     /// after `-A`. `FORWARD -i weave -j ACCEPT`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub rules: Vec<Pattern>,
+    /// Its rules that only their comment identifies, as nft prints them without it. They are named, but not deleted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hidden_rules: Vec<Pattern>,
     /// Its sets.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sets: Vec<Pattern>,
@@ -130,6 +133,24 @@ pub struct Entry {
     /// (`deployments.apps`). Namespaces stay, because they can contain objects of others.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub objects: BTreeMap<String, Vec<String>>,
+    /// The operator that can install it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub operator: Option<Operator>,
+    /// The names of Helm charts that install nothing else.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub charts: Vec<String>,
+    /// Whether it enforces NetworkPolicies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub enforces_policies: bool,
+    /// If it is a part of the process of K3s: the setting that turns it off there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub k3s_off: Option<String>,
+    /// The shared plugins that its plugin calls by default.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub delegates: Vec<String>,
+    /// The ending that it adds to the configurations of other CNIs. A removal restores their names.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub renames: Option<String>,
     /// Where this is documented, or the source code.
     pub sources: Vec<String>,
 }
@@ -148,6 +169,18 @@ impl Entry {
         let mut names = self.definitions.iter();
         is_in_group && (self.definitions.is_empty() || names.any(|name| name.matches(definition)))
     }
+}
+
+/// An operator that installs a CNI.
+#[derive(Debug, Clone, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Operator {
+    /// Its Deployment: `NAMESPACE/NAME`.
+    pub deployment: String,
+    /// Its cluster-scoped resources (`PLURAL.GROUP`), in the order in which they are deleted while it still runs.
+    pub resources: Vec<String>,
+    /// The objects of its own manifest, as [`Entry::objects`].
+    pub objects: BTreeMap<String, Vec<String>>,
 }
 
 /// What an entry is.
@@ -178,6 +211,9 @@ pub struct LinkPattern {
     /// its own only if one of its addresses is in a range of pods.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_pod_address: bool,
+    /// The name that the link had before the CNI renamed it. A removal restores that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub original: Option<String>,
 }
 
 /// A table of nftables.

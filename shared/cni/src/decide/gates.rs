@@ -3,14 +3,16 @@
 mod connection;
 #[cfg(test)]
 mod tests;
+mod users;
 
 use std::collections::BTreeSet;
 
-use upkeep::ui::{command, list, quoted};
+use upkeep::ui::{command, list, quoted, rerun};
 
 use super::{
     Claim, Item,
     claim::{Context, owned},
+    embedded::process_of,
     plan::sandboxes::{attached, has_plugin, unclear},
     target::{Mode, Target},
 };
@@ -33,7 +35,8 @@ pub struct Refusal {
 }
 
 impl Refusal {
-    fn new(reason: impl Into<String>, hint: impl Into<String>) -> Self {
+    /// A reason, and the next step.
+    pub fn new(reason: impl Into<String>, hint: impl Into<String>) -> Self {
         Self {
             reason: reason.into(),
             hint: hint.into(),
@@ -43,6 +46,15 @@ impl Refusal {
 
 /// Why nothing may be removed from any node: the CNI is still installed, or that is unknown.
 pub fn cluster_refusals(cluster: &Cluster, target: &Target<'_>) -> Vec<Refusal> {
+    let unread = unread_cluster(cluster);
+    match unread.is_empty() {
+        true => target.agents(cluster).into_iter().map(installed).collect(),
+        false => unread,
+    }
+}
+
+/// What each removal needs from the API server, but could not read.
+pub fn unread_cluster(cluster: &Cluster) -> Vec<Refusal> {
     // Also if the API server is down. The processes of a node do not replace its answer: after a reboot without an API
     // server, kubelet starts only static pods, so the agent of an installed CNI does not run.
     if let Some(why) = cluster.unread.get("daemonsets") {
@@ -60,33 +72,22 @@ pub fn cluster_refusals(cluster: &Cluster, target: &Target<'_>) -> Vec<Refusal> 
             format!("'{}' has to work first", command("kubectl get nodes", [])),
         )];
     }
-    let is_agent = |agent: &&Agent| {
-        let mut names = target.entries().flat_map(|entry| &entry.daemonsets);
-        cluster.is_cni(agent) && names.any(|name| name.matches(&agent.name))
-    };
-    cluster.agents.iter().filter(is_agent).map(installed).collect()
+    Vec::new()
 }
 
 fn installed(agent: &Agent) -> Refusal {
     let Agent { namespace, name, .. } = agent;
-    let only = "this version removes only a CNI that was deleted from the cluster";
-    let delete = command("kubectl delete", ["-n", namespace, &format!("daemonset/{name}")]);
-    match &agent.owner {
-        Some(owner) => Refusal::new(
-            format!(
-                "DaemonSet {namespace}/{name} is still installed, and {} ({}) manages it",
-                owner.tool, owner.name
-            ),
-            format!(
-                "{only}: uninstall it there first; if {} no longer manages it, run '{delete}'",
-                owner.tool
-            ),
+    let manager = agent
+        .owner
+        .as_ref()
+        .map(|owner| format!(", and {} ({}) manages it", owner.tool, owner.name));
+    Refusal::new(
+        format!(
+            "DaemonSet {namespace}/{name} is still installed{}",
+            manager.unwrap_or_default()
         ),
-        None => Refusal::new(
-            format!("DaemonSet {namespace}/{name} is still installed"),
-            format!("{only}: if you no longer need it, run '{delete}' first"),
-        ),
-    }
+        "re-run without --rescue and --nodes-only: then its pods leave while it still works",
+    )
 }
 
 /// Why nothing may be removed from a node.
@@ -103,10 +104,13 @@ pub fn refusals<'a>(context: &Context<'a>, node: &str, target: &Target<'a>, mode
     let claims = owned(context).claims;
     let (own, others): (Vec<&Claim>, Vec<&Claim>) = claims.iter().partition(|claim| target.has(&claim.cni));
     let found = [
-        running(local, node, target),
+        running(context, node, target).filter(|_| mode != Mode::Uninstall || target.agents(context.cluster).is_empty()),
         connection::address(context, node, target, &own),
         connection::client(local, target, &own),
-        services(local, target, &own, &others),
+        users::configuration(context, target, &own),
+        users::cluster(context),
+        unread_programs(local, target, &own),
+        services(local, target, &own, &others).filter(|_| !context.cluster.is_absent),
         read_only(local, node),
         pods(context, node, target, mode, &own),
     ];
@@ -116,7 +120,11 @@ pub fn refusals<'a>(context: &Context<'a>, node: &str, target: &Target<'a>, mode
 /// Without this output, a plan would miss most of what the CNI has created.
 fn incomplete(local: &Local) -> Option<Refusal> {
     let (what, why) = local.unread.iter().find(|(what, why)| match what.as_str() {
-        "everything" | "ip -j -d addr" => true,
+        "everything" => true,
+        // The undo of a link needs its routes. A kernel can lack IPv6, and rules for routing tables.
+        what if what.starts_with("ip ") => !why.contains("not supported"),
+        // It runs only if the kernel has such tables.
+        what if what.contains("tables-legacy") => true,
         // Nodes can have only one of the two implementations of iptables, and kernels without IPv6.
         what if what.contains("tables-") => local.tables.is_empty() || !is_missing(why),
         _ => false,
@@ -128,6 +136,33 @@ fn incomplete(local: &Local) -> Option<Refusal> {
     Some(match what.as_str() {
         "everything" => Refusal::new(why, "re-run the command"),
         what => Refusal::new(format!("cannot read its state: {what}: {why}"), hint),
+    })
+}
+
+/// Programs that stay attached drop packets once their maps are deleted.
+fn unread_programs(local: &Local, target: &Target<'_>, own: &[&Claim]) -> Option<Refusal> {
+    let has_pin = |part: &str| {
+        own.iter()
+            .any(|claim| matches!(&claim.item, Item::Pin(path) if path.contains(part)))
+    };
+    let title = &target.entry.title;
+    if let Some((what, why)) = local
+        .unread
+        .iter()
+        .find(|(what, _)| what.starts_with("tc ") && has_pin(""))
+    {
+        return Some(Refusal::new(
+            format!("cannot read the BPF programs of {title}: {what}: {why}"),
+            "install or repair tc there, or restart the node",
+        ));
+    }
+    // Only the programs for sockets use these maps. With pinned links, they end with those.
+    let is_on_cgroups = (has_pin("_reverse_sk") || has_pin("_srmsg")) && !has_pin("/links/cgroup/");
+    (is_on_cgroups && !local.tools.contains("bpftool")).then(|| {
+        Refusal::new(
+            format!("{title} has BPF programs on cgroups, which only bpftool can detach"),
+            "install bpftool there first",
+        )
     })
 }
 
@@ -148,9 +183,10 @@ fn part<'a>(context: &Context<'a>, target: &Target<'a>) -> Option<Refusal> {
 }
 
 /// An agent would create everything again.
-fn running(local: &Local, node: &str, target: &Target<'_>) -> Option<Refusal> {
-    let is_agent = |process: &&Process| target.entries().any(|entry| entry.processes.contains(&process.name));
-    let process = local.processes.iter().find(is_agent)?;
+pub fn running(context: &Context<'_>, node: &str, target: &Target<'_>) -> Option<Refusal> {
+    let process = target
+        .entries()
+        .find_map(|entry| process_of(entry, context.local, context.cluster))?;
     let hint = if process.is_in_pod {
         let on_node = format!("--field-selector=spec.nodeName={node}");
         let pods = command("kubectl get pods -A", [on_node.as_str()]);
@@ -217,7 +253,13 @@ fn pods(context: &Context<'_>, node: &str, target: &Target<'_>, mode: Mode, own:
             .map_or_else(String::new, |(what, why)| format!(": {what}: {why}"));
         return Some(Refusal::new(
             format!("cannot read which pods use {title}{why}"),
-            format!("'crictl pods' has to work first, as root on node {}", quoted(node)),
+            match is_missing(&why) {
+                true => format!(
+                    "install the package cri-tools, or curl with HTTP/2, on node {}",
+                    quoted(node)
+                ),
+                false => format!("'crictl pods' has to work first, as root on node {}", quoted(node)),
+            },
         ));
     };
     let unclear = unclear(context, target, own);
@@ -229,6 +271,17 @@ fn pods(context: &Context<'_>, node: &str, target: &Target<'_>, mode: Mode, own:
             ),
             "re-run with --rescue instead of --nodes-only: it also stops these pods",
         )),
+        Mode::Uninstall
+            if target.agents(context.cluster).is_empty() && attached.iter().any(|one| one.sandbox.is_ready) =>
+        {
+            Some(Refusal::new(
+                format!(
+                    "{title} was deleted from the cluster, so its pods cannot stop by themselves: {}",
+                    names(attached.iter().map(|one| one.sandbox))
+                ),
+                format!("'{}' stops them", rerun(["--rescue"])),
+            ))
+        }
         // They would run on without a network.
         _ if !unclear.is_empty() => Some(Refusal::new(
             format!(
@@ -237,7 +290,9 @@ fn pods(context: &Context<'_>, node: &str, target: &Target<'_>, mode: Mode, own:
             ),
             "delete these pods first: the new ones use the next CNI",
         )),
-        Mode::Rescue if attached.iter().any(|one| one.needs_shim) && !has_plugin(local, "loopback") => {
+        Mode::Rescue | Mode::Uninstall
+            if attached.iter().any(|one| one.needs_shim) && !has_plugin(local, "loopback") =>
+        {
             let folders = list(&local.runtime.plugin_folders, SHOWN);
             Some(Refusal::new(
                 format!("pods that use {title} can only stop with the CNI plugin loopback, which is not in {folders}"),

@@ -4,15 +4,17 @@ pub mod address;
 pub mod claim;
 pub mod doctor;
 pub use upkeep::finding;
+pub mod embedded;
 pub mod gates;
 pub mod list;
 pub mod objects;
 pub mod plan;
 pub mod removal;
 pub mod target;
+pub mod uninstall;
 pub mod unread;
 
-use crate::facts::{BpfFilter, IpSet, Link, NftTable, PolicyRule, Route, Rule, TableId};
+use crate::facts::{BpfFilter, HiddenRule, IpSet, Link, NftTable, PolicyRule, Route, Rule, TableId};
 
 /// Something on a node that a CNI has created.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -39,6 +41,10 @@ pub enum Item {
     Program(BpfFilter),
     /// A file below `/sys/fs/bpf`.
     Pin(String),
+    /// A rule in a chain that iptables cannot show.
+    Hidden(TableId, HiddenRule),
+    /// The configuration of another CNI that this one has renamed: its path, and its original path.
+    Renamed(String, String),
 }
 
 impl Item {
@@ -46,10 +52,10 @@ impl Item {
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Config(_) => "configs",
-            Self::File(_) => "files",
+            Self::File(_) | Self::Renamed(..) => "files",
             Self::Link(_) => "links",
             Self::Chain(..) => "chains",
-            Self::Rule(..) => "rules",
+            Self::Rule(..) | Self::Hidden(..) => "rules",
             Self::Set(_) => "sets",
             Self::Nft(_) => "nftTables",
             Self::Route(_) => "routes",

@@ -25,6 +25,10 @@ pub enum Step {
     Definitions,
     /// Controllers need their permissions until they have ended.
     Access,
+    /// The records of a Helm release show a second run its other objects.
+    Records,
+    /// Permissions that name their release show a second run its records.
+    OwnedAccess,
 }
 
 impl Step {
@@ -35,6 +39,8 @@ impl Step {
             ("apiregistration.k8s.io", _) => Self::Apis,
             ("apps" | "batch", _) => Self::Workloads,
             ("apiextensions.k8s.io", _) => Self::Definitions,
+            ("", "secrets") if object.reference.name.starts_with("sh.helm.release.") => Self::Records,
+            ("rbac.authorization.k8s.io", _) | ("", "serviceaccounts") if object.owner.is_some() => Self::OwnedAccess,
             ("rbac.authorization.k8s.io", _) | ("", "serviceaccounts") => Self::Access,
             _ => Self::Settings,
         }

@@ -4,7 +4,7 @@ use std::iter;
 
 use crate::{
     catalogue::{Catalogue, Entry},
-    facts::ClusterNode,
+    facts::{Agent, Cluster, ClusterNode},
 };
 
 /// The CNI that a command removes.
@@ -23,14 +23,17 @@ pub enum Mode {
     NodesOnly,
     /// Also the sandboxes that it has connected, and its API objects.
     Rescue,
+    /// A CNI that is installed: first its pods leave and its agent is deleted, then as [`Self::Rescue`].
+    Uninstall,
 }
 
 impl Mode {
-    /// The name of its flag.
+    /// Its name in documents, and that of its flag if it has one.
     pub fn name(self) -> &'static str {
         match self {
             Self::NodesOnly => "nodes-only",
             Self::Rescue => "rescue",
+            Self::Uninstall => "uninstall",
         }
     }
 }
@@ -60,6 +63,15 @@ impl<'a> Target<'a> {
             let mut taints = node.taints.iter();
             reasons.any(|reason| entry.conditions.contains(reason)) || taints.any(|taint| entry.taints.contains(taint))
         })
+    }
+
+    /// Its DaemonSets.
+    pub fn agents<'c>(&self, cluster: &'c Cluster) -> Vec<&'c Agent> {
+        let is_own = |agent: &&Agent| {
+            let mut names = self.entries().flat_map(|entry| &entry.daemonsets);
+            cluster.is_cni(agent) && names.any(|name| name.matches(&agent.name))
+        };
+        cluster.agents.iter().filter(is_own).collect()
     }
 
     /// Its entry, and those of its parts.

@@ -68,7 +68,14 @@ pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
             true => Level::Info,
             false => Level::Warn,
         },
-        ..Unread::new(format!("{}: {what}: {why}", list(&nodes, NAMED)), "")
+        ..Unread::new(
+            format!("{}: {what}: {why}", list(&nodes, NAMED)),
+            if what.starts_with("ipset") && why.contains("not supported") {
+                "update ipset there, or restart the node, which removes all sets"
+            } else {
+                ""
+            },
+        )
     }));
     found
 }

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The objects that matter for CNIs. What could not be read is an error text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Cluster {
+    /// Whether the user says that the machines belong to no cluster.
+    pub is_absent: bool,
     /// All nodes.
     pub nodes: Vec<ClusterNode>,
     /// DaemonSets whose pods mount the folder of CNI configurations, or that the catalogue names.
@@ -89,8 +91,21 @@ pub struct Agent {
     pub ready: i32,
     /// The nodes on which one of its pods is Ready.
     pub ready_on: BTreeSet<String>,
+    /// Its other pods.
+    pub unready: Vec<UnreadyPod>,
     /// What creates it again after a deletion.
     pub owner: Option<Owner>,
+}
+
+/// A pod of an agent that is not Ready.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct UnreadyPod {
+    /// Its name.
+    pub name: String,
+    /// Its node.
+    pub node: String,
+    /// Why its first waiting container waits: `CrashLoopBackOff`. Can be empty.
+    pub reason: String,
 }
 
 /// A controller or tool that manages an object.

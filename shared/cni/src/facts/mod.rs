@@ -15,12 +15,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use upkeep::ssh::HostError;
 
 pub use self::{
-    cluster::{AddressRange, Agent, Cluster, ClusterNode, Owner, PodError, RangeSource, given_ranges},
+    cluster::{AddressRange, Agent, Cluster, ClusterNode, Owner, PodError, RangeSource, UnreadyPod, given_ranges},
     files::{Config, File, Plugin},
     identity::{Identity, Login},
     network::{BpfFilter, Link, Listener, PolicyRule, Route},
-    objects::{NodeResidue, Object, Objects, Policies},
-    packets::{Backend, Chain, Family, IpSet, NftTable, Rule, Table, TableId},
+    objects::{Installation, Keeper, NodeResidue, Object, Objects, Policies},
+    packets::{Backend, Chain, Family, HiddenRule, IpSet, NftTable, Rule, Table, TableId},
     runtime::{CachedResult, HostPort, Process, Runtime, Sandbox},
     versions::PluginVersion,
     words::Words,
@@ -42,12 +42,22 @@ pub struct Machine {
 pub struct Local {
     /// Whether root has read it. Other users see no packet filter and no sandboxes.
     pub is_root: bool,
+    /// Whether another run was changing the node, or could still undo a change.
+    pub is_busy: bool,
     /// `uname -r`.
     pub kernel: String,
     /// The content of `/etc/machine-id`. Empty if there is no such file.
     pub machine_id: String,
     /// The optional tools that exist: `conntrack`.
     pub tools: BTreeSet<String>,
+    /// The parts of the kernel that can be in use: `ip_set`, `nf_tables`.
+    pub modules: BTreeSet<String>,
+    /// The programs in the usual folders of CNI plugins, also in those that the runtime does not read.
+    pub programs: Vec<String>,
+    /// The kubeconfig of its kubelet. A reset deletes it.
+    pub joined_by: Option<String>,
+    /// The settings of a K3s server that turn off parts of its network, as words: `flannel-backend none`.
+    pub k3s: String,
     /// The address of the node in the current SSH connection.
     pub ssh_address: Option<String>,
     /// The address of the client in the current SSH connection.

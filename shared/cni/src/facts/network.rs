@@ -38,7 +38,7 @@ pub struct Route {
     pub device: Option<String>,
     /// The next hop.
     pub gateway: Option<String>,
-    /// `bird`, `80`, `kernel`, `boot`.
+    /// `bird`, `80`, `kernel`, `boot`. Empty if `ip` does not show it.
     pub protocol: String,
     /// `main`, `local`, `2004`.
     pub table: String,
@@ -62,9 +62,9 @@ pub struct PolicyRule {
 /// A BPF program on a link, from `tc filter` and `ip link`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BpfFilter {
-    /// The link.
+    /// The link, or the folder of the cgroup.
     pub link: String,
-    /// `ingress`, `egress` or `xdp`.
+    /// `ingress`, `egress`, `xdp` or `cgroup`.
     pub direction: String,
     /// `cil_from_netdev`.
     pub program: String,

@@ -20,6 +20,32 @@ pub struct Objects {
     pub nodes: Vec<NodeResidue>,
 }
 
+/// How a CNI is installed.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Installation {
+    /// The resources of its operator, in the order of their deletion.
+    pub resources: Vec<Object>,
+    /// Its DaemonSets.
+    pub agents: Vec<Object>,
+    /// The tools that would install it again.
+    pub keepers: BTreeSet<Keeper>,
+    /// The Deployment of its operator, if finalizers wait for it, but it has no Ready pod.
+    pub stopped_operator: Option<String>,
+    /// Helm releases whose chart can contain other applications.
+    pub mixed_releases: Vec<String>,
+    /// The NetworkPolicies of the cluster, if it enforces them.
+    pub network_policies: Policies,
+}
+
+/// A tool that would install a CNI again.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Keeper {
+    /// `Argo CD (network)`.
+    pub title: String,
+    /// How to keep it from that.
+    pub suspend: String,
+}
+
 /// Custom resources that users have created.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Policies {

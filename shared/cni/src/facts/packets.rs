@@ -44,6 +44,23 @@ pub struct Table {
     pub rules: Vec<Rule>,
     /// Whether programs have added rules with nft that iptables cannot show. Then `chains` and `rules` are incomplete.
     pub is_incompatible: bool,
+    /// The rules of the chains that iptables cannot show, if nft has shown them.
+    pub hidden: Option<Vec<HiddenRule>>,
+}
+
+/// A rule in a table of iptables that only nft can show.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HiddenRule {
+    /// The chain that contains it.
+    pub chain: String,
+    /// The number by which nft deletes it. The kernel does not use it again.
+    pub handle: u64,
+    /// The chain to which it jumps.
+    pub target: Option<String>,
+    /// Its comment. Some releases of nft do not show those that iptables has written.
+    pub comment: Option<String>,
+    /// The rule as nft prints it.
+    pub text: String,
 }
 
 /// A chain of iptables.

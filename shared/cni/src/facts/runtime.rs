@@ -23,6 +23,8 @@ pub struct Runtime {
     pub load_error: Option<String>,
     /// All pod sandboxes.
     pub sandboxes: Vec<Sandbox>,
+    /// The IDs of the sandboxes that have containers. Only read from containerd 1, if a sandbox does not run.
+    pub with_containers: Option<Vec<String>>,
 }
 
 /// A pod sandbox, from `crictl pods`.

@@ -2,6 +2,7 @@
 
 pub mod cluster;
 pub mod identity;
+pub mod installation;
 pub mod node;
 pub mod objects;
 pub mod plugins;

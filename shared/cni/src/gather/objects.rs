@@ -15,7 +15,7 @@ use upkeep::{
 use super::cluster::{
     nodes,
     owners::{self, owner},
-    reader::Reader,
+    reader::{Meta, Reader},
 };
 use crate::{
     catalogue::Entry,
@@ -29,7 +29,7 @@ const NAMED: u32 = 10;
 const DEFINITIONS: &str = "customresourcedefinitions.apiextensions.k8s.io";
 /// The label of APIServices that the API server itself creates for custom resources. They are deleted with them.
 const AUTOMATIC: &str = "kube-aggregator.kubernetes.io/automanaged";
-const ROLE: &str = "ask a cluster admin to bind you this ClusterRole: \
+pub(super) const ROLE: &str = "ask a cluster admin to bind you this ClusterRole: \
                     https://github.com/kubectl-upkeep/kubectl-upkeep/blob/main/docs/rbac/cni-purge-rescue.yaml";
 
 /// Reads what exists. `target` has the entries of the CNI and of its parts.
@@ -41,7 +41,7 @@ pub async fn read<'a>(connection: &Connection, target: impl IntoIterator<Item = 
     let discovery = Discovery::ask(connection).await?;
     let reader = Reader::new(connection);
     let (mut objects, definitions, nodes) = futures::join!(
-        listed(&reader, &discovery, &entries),
+        listed(&reader, &discovery, entries.iter().flat_map(|entry| &entry.objects)),
         definitions(&reader, &entries),
         nodes::read(&reader),
     );
@@ -69,10 +69,14 @@ pub async fn read<'a>(connection: &Connection, target: impl IntoIterator<Item = 
 }
 
 /// The objects of the catalogue that exist. The server may not know all kinds.
-async fn listed(reader: &Reader<'_>, discovery: &Discovery, entries: &[&Entry]) -> Vec<Object> {
+pub(super) async fn listed<'a>(
+    reader: &Reader<'_>,
+    discovery: &Discovery,
+    named: impl IntoIterator<Item = (&'a String, &'a Vec<String>)>,
+) -> Vec<Object> {
     let kinds: BTreeMap<String, &Kind> = discovery.preferred().map(|kind| (kind.resource(), kind)).collect();
     let mut requests = Vec::new();
-    for (resource, names) in entries.iter().flat_map(|entry| &entry.objects) {
+    for (resource, names) in named {
         if let Some(kind) = kinds.get(resource) {
             requests.extend(names.iter().map(|name| existing(reader, kind, name)));
         }
@@ -81,7 +85,7 @@ async fn listed(reader: &Reader<'_>, discovery: &Discovery, entries: &[&Entry]) 
     found.into_iter().flatten().collect()
 }
 
-async fn existing(reader: &Reader<'_>, kind: &Kind, name: &str) -> Option<Object> {
+pub(super) async fn existing(reader: &Reader<'_>, kind: &Kind, name: &str) -> Option<Object> {
     let (namespace, name) = match name.split_once('/') {
         Some((namespace, name)) => (Some(namespace), name),
         None => (None, name),
@@ -94,8 +98,13 @@ async fn existing(reader: &Reader<'_>, kind: &Kind, name: &str) -> Option<Object
     if found.labels.contains_key(AUTOMATIC) {
         return None;
     }
-    let namespace = namespace.map(str::to_owned);
-    Some(Object {
+    Some(object(kind, found))
+}
+
+pub(super) fn object(kind: &Kind, found: Meta) -> Object {
+    let namespace = kind.namespaced.then(|| found.namespace.clone());
+    let path = path(kind, namespace.as_deref());
+    Object {
         owner: owner(&found),
         reference: ObjRef {
             kind: kind.one(),
@@ -112,11 +121,11 @@ async fn existing(reader: &Reader<'_>, kind: &Kind, name: &str) -> Option<Object
             namespace,
             name: None,
         },
-    })
+    }
 }
 
 /// The path of a kind, in a namespace if its objects have one.
-fn path(kind: &Kind, namespace: Option<&str>) -> String {
+pub(super) fn path(kind: &Kind, namespace: Option<&str>) -> String {
     let root = if kind.group.is_empty() { "/api" } else { "/apis" };
     let (version, plural) = (kind.api_version(), &kind.plural);
     match namespace {
@@ -166,6 +175,20 @@ async fn policies(connection: &Connection, discovery: &Discovery, definitions: &
         count: found.iter().map(|(_, count)| count).sum(),
         names: found.into_iter().flat_map(|(names, _)| names).collect(),
     }
+}
+
+/// What the CNI has written on nodes by now: an agent sets a condition when it ends.
+///
+/// # Errors
+/// Nodes cannot be listed.
+pub async fn on_nodes(connection: &Connection, entries: &[&Entry]) -> std::result::Result<Vec<NodeResidue>, String> {
+    let reader = Reader::new(connection);
+    let found = nodes::read(&reader)
+        .await
+        .into_iter()
+        .filter_map(|node| residue(node, entries))
+        .collect();
+    reader.unread().into_values().next().map_or(Ok(found), Err)
 }
 
 /// What the CNI has written on a node, if anything.

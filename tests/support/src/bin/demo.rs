@@ -1,6 +1,6 @@
 //! Shows the plugins on a temporary control plane: a dry run, an evacuation with a budget, a budget that blocks, a
 //! surge, restored nodes, a machine without power; a namespace that is stuck for two reasons; an etcd that loses its
-//! quorum with the next failure; pods that cannot stop, because their CNI was deleted.
+//! quorum with the next failure; the removal of Calico.
 // The output is for people.
 #![allow(clippy::print_stdout)]
 
@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
 use serde_json::json;
-use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Etcd, Hosts, Kubelet, Node, Ns, Options, Shape, wait_for};
+use testsupport::{CNI_TOOLS, Cluster, Etcd, Hosts, Kubelet, Node, Ns, Options, Shape};
 
 /// How long the slow pod takes to stop: long enough to see that evacuate waits for it.
 const SLOW: &str = "6s";
@@ -108,7 +108,7 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
     stage.kubectl(&format!("etcd-status {flags}"))
 }
 
-/// Two nodes with real kubelets, on which Calico was deleted while pods were running.
+/// Two nodes with real kubelets, from which Calico is removed.
 fn cni(stage: &Stage<'_>) -> Result<()> {
     stage.say("kubectl cni-purge needs real kubelets, and root. As root, this part changes your machine:");
     println!("{CHANGES}");
@@ -129,22 +129,19 @@ fn cni(stage: &Stage<'_>) -> Result<()> {
         ..Options::default()
     })?;
     let _kubelets = Kubelet::start_all(&cluster, &hosts);
-    cluster.run_pods_with_calico(&hosts);
-    cluster.strand_pods(&hosts);
+    cluster.run_calico(&hosts);
+    cluster.run_web(2);
     let stage = Stage {
         cluster: &cluster,
         path: stage.path.clone(),
     };
     let login = hosts.flags().join(" ");
-    stage.say("Calico was deleted with 'kubectl delete -f' while pods were running. Now they stay Terminating.");
+    stage.say("Two pods use Calico.");
     stage.kubectl("get pods -o wide")?;
-    stage.say("Show why.");
-    stage.kubectl(&format!("cni-purge doctor {login}"))?;
-    stage.say("Stop these pods, and remove what Calico has left in the cluster and on its nodes.");
-    stage.kubectl(&format!("cni-purge calico --rescue --yes {login}"))?;
-    wait_for("the end of the pods", DEFAULT_TIMEOUT, || {
-        cluster.list("v1/Pod", "", "").is_empty().then_some(())
-    });
+    stage.kubectl(&format!("cni-purge list {login}"))?;
+    stage.say("Remove it: first the pods, then its agent, what it has on nodes, and its API objects.");
+    stage.kubectl(&format!("cni-purge calico --yes {login}"))?;
+    stage.say("No pod is Terminating. The new ones wait for the next CNI.");
     stage.kubectl("get pods -o wide")
 }
 

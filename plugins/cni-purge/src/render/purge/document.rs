@@ -16,7 +16,7 @@ use crate::{
         removal::{
             NodePlan,
             outcome::{ObjectLeft, Outcome, Reason, Report},
-            preview::Preview,
+            preview::{Preview, Uninstall},
         },
         unread::Unread,
     },
@@ -44,6 +44,7 @@ pub fn show(ui: &Ui, format: Format, dry_run: DryRun, preview: &Preview, report:
         node_objects: &preview.node_objects,
         objects_left: &report.objects,
         unread: &preview.unread,
+        uninstall: preview.uninstall.as_ref(),
         backup: report.backup.as_deref(),
         exit_code: exit.code(),
     };
@@ -69,6 +70,8 @@ struct Document<'a> {
     /// What was not deleted or repaired.
     objects_left: &'a [ObjectLeft],
     unread: &'a [Unread],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    uninstall: Option<&'a Uninstall>,
     #[serde(skip_serializing_if = "Option::is_none")]
     backup: Option<&'a str>,
     exit_code: u8,

@@ -6,6 +6,7 @@ pub mod preview;
 pub mod report;
 #[cfg(test)]
 mod tests;
+mod uninstall;
 
 use std::collections::BTreeMap;
 

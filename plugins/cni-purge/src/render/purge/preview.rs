@@ -9,7 +9,7 @@ use upkeep::{
 
 use super::{
     super::list::{Column, columns, count},
-    NAMED, nodes, objects_stay,
+    NAMED, nodes, objects_stay, uninstall,
 };
 use crate::{
     decide::{
@@ -26,7 +26,9 @@ pub fn show(ui: &Ui, format: Format, preview: &Preview) {
         ui.status(&cells(ui, format, preview));
     }
     let pods: BTreeSet<&String> = preview.nodes.iter().flat_map(|plan| plan.pods.values()).collect();
-    if !pods.is_empty() {
+    if let Some(first) = &preview.uninstall {
+        uninstall::steps(ui, first);
+    } else if !pods.is_empty() {
         ui.paragraph(&format!("Pods to stop: {}", escape(&list(&pods, NAMED))));
     }
     if preview.changes_objects() {
@@ -47,6 +49,9 @@ pub fn show(ui: &Ui, format: Format, preview: &Preview) {
         ui.note(&escape(&finding.evidence));
     }
     // Last, so that it is near the question.
+    if let Some(first) = &preview.uninstall {
+        return uninstall::effects(ui, &title, first);
+    }
     let (running, without_cni) = (preview.running(), preview.without_cni());
     if !without_cni.is_empty() {
         let names = escape(&nodes(&without_cni));
@@ -76,7 +81,7 @@ fn unchanged_objects(ui: &Ui, preview: &Preview) {
 /// Prints which API objects will be deleted or repaired.
 fn objects(ui: &Ui, preview: &Preview) {
     if !preview.objects.is_empty() {
-        let (title, names) = (escape(&preview.title), escape(&preview.objects.join(", ")));
+        let (title, names) = (escape(&preview.title), escape(&by_kind(&preview.objects)));
         ui.paragraph(&format!("API objects of {title} to delete: {names}"));
     }
     let Policies { count, names } = &preview.policies;
@@ -105,7 +110,7 @@ fn objects(ui: &Ui, preview: &Preview) {
 fn cells(ui: &Ui, format: Format, preview: &Preview) -> String {
     const PODS: Column = ("PODS", &[SANDBOXES]);
     // Otherwise, a node with such pods is refused.
-    let pods = (preview.mode == Mode::Rescue).then_some(&PODS);
+    let pods = (preview.mode != Mode::NodesOnly).then_some(&PODS);
     let columns: Vec<&Column> = pods.into_iter().chain(columns(format)).collect();
     let headers = columns.iter().map(|(header, _)| *header);
     let headers: Vec<&str> = std::iter::once("NODE").chain(headers).collect();
@@ -136,4 +141,24 @@ fn warning(ui: &Ui, text: &str, hint: &str) {
     if !hint.is_empty() {
         ui.hint(hint);
     }
+}
+
+/// A manifest has dozens of objects, so each kind is named once.
+fn by_kind(objects: &[String]) -> String {
+    let kind = |object: &String| object.split(['/', ' ']).next().unwrap_or_default().to_owned();
+    let groups = objects.chunk_by(|a, b| kind(a) == kind(b)).map(|alike| match alike {
+        [first, _, _, ..] => {
+            let kind = kind(first);
+            let names = alike
+                .iter()
+                .map(|object| object.get(kind.len() + 1..).unwrap_or_default());
+            format!(
+                "{} ({})",
+                plural(alike.len(), kind.split('.').next().unwrap_or_default()),
+                list(names, NAMED)
+            )
+        }
+        _ => alike.join(", "),
+    });
+    groups.collect::<Vec<String>>().join(", ")
 }

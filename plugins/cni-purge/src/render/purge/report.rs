@@ -84,6 +84,9 @@ pub fn end(ui: &Ui, preview: &Preview, report: &Report) {
     if report.exit(preview, None) != Exit::Done {
         return;
     }
+    if preview.mode == Mode::Uninstall {
+        ui.status(&format!("{} is removed", escape(&preview.title)));
+    }
     let mut without_cni = preview.without_cni();
     without_cni.extend(preview.bare.iter().map(String::as_str));
     without_cni.sort_unstable();
@@ -107,7 +110,7 @@ fn without_pods(ui: &Ui, preview: &Preview) {
     ));
     ui.hint(match preview.mode {
         Mode::NodesOnly => "to remove it, re-run with --rescue instead of --nodes-only",
-        Mode::Rescue => "to remove it, re-run without --node",
+        Mode::Rescue | Mode::Uninstall => "to remove it, re-run without --node",
     });
 }
 

@@ -32,6 +32,7 @@ fn preview() -> Preview {
     let counts = BTreeMap::from([("sandboxes", 12), ("rules", 114), ("sets", 7), ("links", 3)]);
     let refused = Reason::new("the agent still runs").hint("delete its DaemonSet");
     Preview {
+        uninstall: None,
         cni: "calico".to_owned(),
         title: "Calico".to_owned(),
         mode: Mode::Rescue,

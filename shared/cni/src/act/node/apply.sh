@@ -58,6 +58,7 @@ write() {
 load() {
 	IFS= read -r configs
 	IFS= read -r text
+	if read -r seconds; then sleep "$seconds"; fi
 	find_socket
 	if await 10 is_loaded; then return; fi
 	echo "the container runtime has not loaded the configuration in $configs" >&2
@@ -65,7 +66,7 @@ load() {
 }
 
 is_loaded() {
-	case $($limit crictl info </dev/null 2>/dev/null) in *"$text"*) return ;; esac
+	case $({ $limit crictl info || cri Status '\2\10\1' | tr -d '\0'; } </dev/null 2>/dev/null) in *"$text"*) return ;; esac
 	# The runtime reads all configurations again when a file in their folder is written or deleted.
 	echo >"$configs/.kubectl-upkeep"
 	rm "$configs/.kubectl-upkeep"
@@ -75,11 +76,48 @@ is_loaded() {
 # Programs in containers have 30 seconds to end. crictl itself would wait only 2 seconds for the runtime.
 sandboxes() {
 	find_socket
+	command -v crictl >/dev/null || { sandboxes_by_curl; return; }
 	export crictl="$limit crictl --timeout 60s"
 	xargs -n 1 -P 16 sh -c '
 		$crictl ps -q --pod "$0" | xargs -r -n 1 -P 16 $crictl stop --timeout 30
 		$crictl stopp "$0" && $crictl rmp "$0" && exit
 		pods=$($crictl pods -q --id "$0") && test -z "$pods"'
+}
+
+sandbox_by_curl() {
+	for id in $(cri ListContainers 'D\nB\32@%s' "$1" | cri_ids); do
+		# An empty answer has 5 bytes: then the container belongs to another sandbox.
+		if [ "$(cri ListContainers '\207\n\204\1\n@%s\32@%s' "$id" "$1" | wc -c)" -gt 5 ]; then
+			cri StopContainer 'D\n@%s\20\36' "$id" &
+		fi
+	done
+	wait
+	cri StopPodSandbox 'B\n@%s' "$1" && cri RemovePodSandbox 'B\n@%s' "$1"
+}
+
+sandboxes_by_curl() (
+	count=0
+	while read -r sandbox; do
+		sandbox_by_curl "$sandbox" &
+		count=$((count + 1))
+		if [ $((count % 16)) = 0 ]; then wait; fi
+	done
+	wait
+	test ! -s "$folder/said"
+)
+
+# each PROGRAM...: runs it with the words of each line. It continues after an error.
+each() (
+	set -f
+	code=0
+	while read -r words; do $limit "$@" $words </dev/null || code=$?; done
+	exit $code
+)
+
+# busybox has no batches.
+ips() {
+	if [ -z "${has_batches:-}" ]; then ip -batch /dev/null 2>/dev/null && has_batches=yes || has_batches=no; fi
+	if [ $has_batches = yes ]; then $limit ip "$1" -force -batch -; else each ip "$1"; fi
 }
 
 # run FILE: gives a file to the tool that its name ends with.
@@ -89,7 +127,9 @@ run() {
 	ip*tables-*) restore ;;
 	nft) $limit nft -f - ;;
 	ipset) ipsets ;;
-	ip[46]) $limit ip "-${tool#ip}" -force -batch - ;;
+	ip[46]) ips "-${tool#ip}" ;;
+	bpftool) each bpftool ;;
+	mv) $limit xargs -0 -n 2 mv -n -- ;;
 	tc) $limit tc -force -batch - ;;
 	conntrack) forget ;;
 	umount) $limit xargs -0 umount ;;

@@ -68,21 +68,43 @@ pub enum SwitchedOff {
 }
 
 /// Waits until no other run changes the node. If a run was killed, the node finishes its step, or undoes it after 20
-/// seconds.
+/// seconds. Returns whether there was such a run.
 ///
 /// # Errors
 /// As [`Host::succeed`].
-pub async fn idle(host: &Host, limit: Duration, ui: &Ui) -> Result<(), HostError> {
+pub async fn idle(host: &Host, limit: Duration, ui: &Ui) -> Result<bool, HostError> {
     // No batches have this token.
     let mut end = pin!(host.succeed(SETTLE, b"-\n", limit));
     if let Ok(result) = timeout(PATIENCE, &mut end).await {
-        return result.map(drop);
+        return result.map(|said| said == b"waited\n");
     }
     let (node, limit) = (escape(host.node()), human_duration(limit));
     ui.status(&format!(
         "waiting until node {node} has finished a step of another run, for up to {limit}"
     ));
-    end.await.map(drop)
+    end.await.map(|_| true)
+}
+
+/// Proves that the plugin of a CNI can disconnect pods. `input` is that of `try_del.sh`.
+///
+/// # Errors
+/// What the plugin or `ssh` said.
+pub async fn try_del(host: &Host, input: &str, limit: Duration) -> Result<(), String> {
+    const TRY: Script = Script::new(concat!(
+        include_str!("../../gather/node/common.sh"),
+        include_str!("try_del.sh")
+    ));
+    let output = host
+        .run(TRY, input.as_bytes(), limit)
+        .await
+        .map_err(|error| error.to_string())?;
+    let said = String::from_utf8_lossy(&output.stdout);
+    let error: serde_json::Value = serde_json::from_str(&said).unwrap_or_default();
+    match (output.code, error["msg"].as_str().unwrap_or(said.trim())) {
+        (0, _) => Ok(()),
+        (code, "") => Err(format!("exit code {code}")),
+        (_, said) => Err(said.chars().take(300).collect()),
+    }
 }
 
 /// Runs batches, one after the other.
@@ -233,6 +255,8 @@ fn name(tool: Tool) -> &'static str {
         Tool::Conntrack => "conntrack",
         Tool::Unmount => "umount",
         Tool::Delete => "rm",
+        Tool::Bpftool => "bpftool",
+        Tool::Rename => "mv",
         Tool::Write => "write",
         Tool::Load => "load",
         Tool::Sandboxes => "sandboxes",

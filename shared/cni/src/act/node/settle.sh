@@ -13,6 +13,6 @@ look)
 confirm) rm -f "$1/unconfirmed" ;;
 esac
 exec 9<>/run/kubectl-upkeep.lock
-flock 9
+flock -n 9 || { flock 9 && [ "$token" = - ] && echo waited; }
 read -r last result <&9
 if [ "$last" = "$token" ]; then echo "$result"; fi

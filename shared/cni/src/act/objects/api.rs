@@ -76,8 +76,12 @@ impl Api<'_> {
     /// Deletes exactly this object. Returns the finalizers that its deletion waits for.
     pub async fn delete(&self, object: &Object) -> Done<Vec<String>> {
         // Jobs would leave their pods behind otherwise.
+        self.delete_with(object, PropagationPolicy::Background).await
+    }
+
+    pub async fn delete_with(&self, object: &Object, policy: PropagationPolicy) -> Done<Vec<String>> {
         let params = DeleteParams {
-            propagation_policy: Some(PropagationPolicy::Background),
+            propagation_policy: Some(policy),
             ..bound_to(&object.reference.uid, false)
         };
         let send = async {

@@ -1,5 +1,6 @@
 //! Removes what a CNI has left in the API. Each object is saved first, and only deleted if it is still the same.
 
+mod agent;
 mod api;
 mod custom;
 mod nodes;
@@ -15,6 +16,7 @@ use upkeep::{
     ui::{Ui, command_on},
 };
 
+pub use self::agent::uninstall;
 use self::api::{Api, Original};
 use super::interrupted;
 use crate::{

@@ -9,6 +9,7 @@ use ipnet::IpNet;
 
 use crate::{
     catalogue::{Catalogue, Entry, Pattern, Role},
+    decide::embedded::process_of,
     facts::{AddressRange, Agent, Cluster, Local, RangeSource, Route, given_ranges},
 };
 
@@ -100,9 +101,8 @@ impl<'a> Context<'a> {
     /// Whether a process of an entry, or of a part of it, runs on the node.
     pub fn is_running(&self, entry: &Entry) -> bool {
         let parts = self.catalogue.entries.iter();
-        let parts = parts.filter(|part| part.name == entry.name || entry.parts.contains(&part.name));
-        let mut names = parts.flat_map(|part| &part.processes);
-        names.any(|name| self.local.processes.iter().any(|process| process.name == *name))
+        let mut parts = parts.filter(|part| part.name == entry.name || entry.parts.contains(&part.name));
+        parts.any(|part| process_of(part, self.local, self.cluster).is_some())
     }
 
     /// Whether an address or a range is completely in a range of pods. What other nodes show does not count.

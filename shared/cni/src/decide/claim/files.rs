@@ -30,6 +30,9 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
         let (folder, name) = path.rsplit_once('/').unwrap_or_default();
         let is_folder = |other: &str| other.trim_end_matches('/') == folder;
         let is_in_configs = is_folder(&local.runtime.config_folder);
+        if is_in_configs && renamed(context, finds, path).is_some() {
+            continue;
+        }
         let is_in_plugins = match local.runtime.plugin_folders.as_slice() {
             [] => PLUGIN_FOLDERS.contains(&folder),
             named => named.iter().any(|other| is_folder(other)),
@@ -50,6 +53,60 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
             finds.add(owners, Evidence::Common, item());
         }
     }
+}
+
+/// Adds a configuration that a CNI has renamed. Nothing if it is another file. It gets its name back only if that cannot
+/// take new pods away from a working CNI.
+fn renamed<'a>(context: &Context<'a>, finds: &mut Finds<'a>, path: &str) -> Option<()> {
+    let (entry, original) = context
+        .cnis()
+        .find_map(|entry| Some((entry, path.strip_suffix(entry.renames.as_ref()?)?)))?;
+    let mut others = context.local.configs.iter().filter(|config| {
+        config_owners(context, config)
+            .iter()
+            .all(|owner| owner.name != entry.name)
+    });
+    let writer = context.cnis().find(|other| any(&other.configs, file_name(original)));
+    let is_removed = |other: &&Entry| context.agents(other).next().is_none() && !context.is_running(other);
+    let file = Item::File(path.to_owned());
+    if context.local.files.contains_key(original) {
+        finds.add(vec![entry], Evidence::Exact, file);
+    } else if let Some(other) = context
+        .owners(|other| other.role == Role::Foreign && any(&other.configs, file_name(original)))
+        .first()
+    {
+        finds.doubt(
+            entry,
+            Evidence::Common,
+            describe(&file),
+            format!(
+                "pods would start in a network of {}, which ends at the node",
+                other.title
+            ),
+        );
+    } else if let Some(other) = writer.filter(is_removed) {
+        finds.doubt(
+            entry,
+            Evidence::Common,
+            describe(&file),
+            format!("it belongs to {}, which is not installed", other.title),
+        );
+        finds.add(vec![other], Evidence::Exact, file);
+    } else if let Some(first) = others.next().filter(|first| original < first.path.as_str()) {
+        finds.doubt(
+            entry,
+            Evidence::Common,
+            describe(&file),
+            format!("with its old name, it would come before {}", first.path),
+        );
+    } else {
+        finds.add(
+            vec![entry],
+            Evidence::Exact,
+            Item::Renamed(path.to_owned(), original.to_owned()),
+        );
+    }
+    Some(())
 }
 
 /// The configuration of another CNI than `owner` that uses this folder of the plugin `host-local`. The folder has the name

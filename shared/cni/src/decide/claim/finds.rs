@@ -147,6 +147,8 @@ pub fn describe(item: &Item) -> String {
         Item::Link(link) => format!("link {}", link.name),
         Item::Chain(table, name) => format!("chain {name} ({table})"),
         Item::Rule(table, rule) => format!("rule in {} ({table})", rule.chain),
+        Item::Hidden(table, rule) => format!("rule in {} ({table})", rule.chain),
+        Item::Renamed(path, _) => format!("file {path}"),
         Item::Set(set) => format!("set {}", set.name),
         Item::Nft(table) => format!("nftables table {} {}", table.family, table.name),
         Item::Route(route) => format!("route {}", route.destination),

@@ -20,7 +20,7 @@ mod tests;
 pub use self::{
     blocks::blocks,
     context::{Context, range},
-    files::has_foreign,
+    files::{config_owners, has_foreign},
     finds::{Owned, describe},
     sandboxes::{old_results, sandboxes},
 };

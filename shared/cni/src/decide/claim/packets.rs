@@ -4,7 +4,9 @@ use std::{borrow::Cow, collections::BTreeMap};
 
 use super::{
     context::{Context, any},
+    files::config_owners,
     finds::{Evidence, Finds},
+    sandboxes::has_stopped,
     similar::{is_similar, is_similar_comment},
 };
 use crate::{
@@ -24,7 +26,26 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
             let owners = context.owners(|entry| any(&entry.chains, &chain.name));
             (chain.name.as_str(), owners)
         });
-        let chains: Chains<'a> = owners.collect();
+        let mut chains: Chains<'a> = owners.collect();
+        for (chain, entry) in table.rules.iter().filter_map(|rule| of_lost_pod(context, rule)) {
+            if let Some(owners) = chains.get_mut(&*chain) {
+                *owners = vec![entry];
+            }
+        }
+        for rule in table.hidden.iter().flatten() {
+            let by_target = rule
+                .target
+                .as_deref()
+                .and_then(|target| chains.get(target))
+                .filter(|owners| !owners.is_empty());
+            let by_comment =
+                || context.owners(|entry| rule.comment.iter().any(|comment| any(&entry.comments, comment)));
+            finds.add(
+                by_target.cloned().unwrap_or_else(by_comment),
+                Evidence::Exact,
+                Item::Hidden(table.id.clone(), rule.clone()),
+            );
+        }
         for (name, owners) in &chains {
             let what = || format!("chain {name} ({})", table.id);
             doubt(context, finds, owners, name, |entry| &entry.chains, what);
@@ -93,6 +114,31 @@ fn find_rule<'a>(context: &Context<'a>, finds: &mut Finds<'a>, table: &Table, ch
         return;
     }
     finds.add(owners, Evidence::Exact, Item::Rule(table.id.clone(), rule.clone()));
+}
+
+/// The chain that portmap or bridge has created for a pod that no longer runs, and the CNI of its network. No runtime
+/// deletes it any more, and it takes the packets of the next pod with the same host port.
+fn of_lost_pod<'a, 'r>(context: &Context<'a>, rule: &'r Rule) -> Option<(Cow<'r, str>, &'a Entry)> {
+    if !matches!(rule.chain.as_str(), "POSTROUTING" | "CNI-HOSTPORT-DNAT") {
+        return None;
+    }
+    let chain = rule
+        .target()
+        .filter(|target| target.starts_with("CNI-") && !target.starts_with("CNI-HOSTPORT"))?;
+    let comment = rule.comments().next()?;
+    let (network, id) = comment
+        .trim_start_matches("dnat ")
+        .strip_prefix("name: \"")?
+        .split_once("\" id: \"")?;
+    let entry = context.cnis().find(|entry| context.uses_network(entry, network))?;
+    // A successor can have the same name for its network, and its pod may be starting.
+    let is_taken_over = context.local.configs.iter().any(|config| {
+        config.network == network
+            && config_owners(context, config)
+                .iter()
+                .all(|owner| owner.name != entry.name)
+    });
+    (!is_taken_over && has_stopped(context, id.trim_end_matches('"'))).then_some((chain, entry))
 }
 
 fn same(some: &[&Entry], others: &[&Entry]) -> bool {

@@ -53,7 +53,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
         let own_link = route.device.as_deref().and_then(|device| links.get(device));
         let mut owners = own_table.cloned().unwrap_or_default();
         // The kernel adds these with an address, and removes them with it.
-        if owners.is_empty() && (route.table == "local" || route.protocol == "kernel" && route.gateway.is_none()) {
+        if owners.is_empty() && (route.table == "local" || is_from_address(route)) {
             continue;
         }
         if owners.is_empty() {
@@ -140,9 +140,26 @@ fn destination_owners<'a>(context: &Context<'a>, route: &Route) -> Vec<&'a Entry
 
 /// Whether the destination is the range of a node, and the next hop is an address of that node.
 fn is_to_node(context: &Context<'_>, route: &Route) -> bool {
-    let (Some(destination), Some(gateway)) = (range(&route.destination), &route.gateway) else {
+    let Some(destination) = range(&route.destination) else {
         return false;
     };
+    // With `--ip-blackhole-route`, Flannel drops packets to unused addresses of the node itself.
+    let is_own = |address: &String| {
+        context
+            .local
+            .links
+            .iter()
+            .flat_map(|link| &link.addresses)
+            .any(|own| own.split('/').next() == Some(address))
+    };
+    let leads_to =
+        |address: &String| route.gateway.as_ref() == Some(address) || route.kind == "blackhole" && is_own(address);
     let mut ranges = given_ranges(&context.cluster.nodes);
-    ranges.any(|(node, text)| node.addresses.contains(gateway) && range(text) == Some(destination))
+    ranges.any(|(node, text)| node.addresses.iter().any(leads_to) && range(text) == Some(destination))
+}
+
+/// busybox shows no protocol. Then the source address or the range tells.
+fn is_from_address(route: &Route) -> bool {
+    let looks_so = route.rest.contains_key("prefsrc") || route.destination.starts_with("fe80:");
+    route.gateway.is_none() && (route.protocol == "kernel" || route.protocol.is_empty() && looks_so)
 }

@@ -75,6 +75,12 @@ pub fn are_for_others(context: &Context<'_>, entry: &Entry, ranges: &[IpNet]) ->
     addresses.any(|address| ranges.iter().any(|range| range.contains(address)))
 }
 
+/// Whether the runtime shows that a sandbox does not run.
+pub fn has_stopped(context: &Context<'_>, id: &str) -> bool {
+    let mut sandboxes = context.local.runtime.sandboxes.iter();
+    existing(context).is_some() && !sandboxes.any(|sandbox| sandbox.is_ready && sandbox.id == id)
+}
+
 /// The IDs of all sandboxes. Nothing if they are unknown.
 fn existing<'a>(context: &Context<'a>) -> Option<BTreeSet<&'a str>> {
     let local = context.local;

@@ -1,4 +1,4 @@
-//! C10 and C28: conditions, taints and API versions that a removed CNI has left behind.
+//! C10, C28 and C29: conditions, taints and API versions that a removed CNI has left behind, and agents that do not run.
 
 use upkeep::ui::{command, command_on};
 
@@ -7,7 +7,7 @@ use super::{
     commands,
     context::{Context, Problem, report},
 };
-use crate::catalogue::Entry;
+use crate::{catalogue::Entry, facts::Agent};
 
 /// C10: the scheduler avoids a node.
 pub fn unavailable_network(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -75,6 +75,43 @@ pub fn apis(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ),
         };
         findings.push(Finding::new("C28", Level::Warn, text).hint(hint));
+    }
+}
+
+/// C29: pods of an agent are not Ready.
+pub fn agents(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let is_known = |agent: &&Agent| {
+        context
+            .catalogue
+            .cnis()
+            .any(|entry| context.agents(entry).any(|own| own == *agent))
+    };
+    for agent in context.cluster.agents.iter().filter(is_known) {
+        let Agent { namespace, name, .. } = agent;
+        let here = agent.unready.iter().filter(|pod| context.is_chosen(&pod.node));
+        let Some(first) = here.clone().next() else { continue };
+        let show = match first.reason.as_str() {
+            "CrashLoopBackOff" => command_on(
+                "kubectl logs",
+                "pod",
+                &first.name,
+                Some(namespace),
+                &["--all-containers"],
+            ),
+            _ => command_on("kubectl describe", "pod", &first.name, Some(namespace), &[]),
+        };
+        let problems = here.map(|pod| {
+            let (level, state) = match pod.reason.as_str() {
+                "" | "PodInitializing" | "ContainerCreating" => (Level::Warn, String::new()),
+                reason => (Level::Crit, format!(": {reason}")),
+            };
+            let text = format!("the pod of DaemonSet {namespace}/{name} is not Ready{state}");
+            (
+                pod.node.as_str(),
+                Problem::new(level, text, format!("'{show}' shows why")),
+            )
+        });
+        report("C29", findings, problems);
     }
 }
 

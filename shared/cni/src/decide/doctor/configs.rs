@@ -47,8 +47,21 @@ pub fn file(config: &Config) -> &str {
     config.path.rsplit('/').next().unwrap_or_default()
 }
 
-fn is_local_only(config: &Config) -> bool {
+pub fn is_local_only(config: &Config) -> bool {
     LOCAL_ONLY.contains(&config.network.as_str())
+}
+
+/// Packages of container runtimes install such files. They do no harm behind the first one, unless a pod uses them.
+fn is_stock(local: &Local, config: &Config) -> bool {
+    let mut results = local.cache.iter().filter(|result| result.network == config.network);
+    let is_used = results.any(|result| {
+        local
+            .runtime
+            .sandboxes
+            .iter()
+            .any(|sandbox| sandbox.id == result.sandbox)
+    });
+    is_local_only(config) && !is_used || config.plugins.iter().all(|plugin| plugin.kind == "loopback")
 }
 
 /// Runtimes ignore files with other endings.
@@ -97,6 +110,7 @@ pub fn several(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let others = local.configs.iter();
         let others: Vec<&Config> = others
             .filter(|config| config.error.is_none() && config.path != current.path)
+            .filter(|config| !is_stock(local, config))
             .collect();
         let first = others.first()?;
         if is_multus || is_local_only(current) || loaded(local).count() > 1 {

@@ -12,6 +12,7 @@ use crate::{
     decide::{
         Claim,
         claim::{self, claims},
+        embedded::process_of,
         finding::{Finding, Level},
         plan::sandboxes::attached,
         target::Target,
@@ -131,8 +132,7 @@ impl<'a> Context<'a> {
 
     /// Whether nothing of a CNI runs any more, neither in the cluster nor as a process of the node.
     pub fn is_removed(&self, node: &Node<'_>, entry: &Entry) -> bool {
-        let mut processes = node.local.processes.iter();
-        self.is_installed(entry) == Some(false) && !processes.any(|process| entry.processes.contains(&process.name))
+        self.is_installed(entry) == Some(false) && process_of(entry, node.local, self.cluster).is_none()
     }
 
     /// A removed CNI that pods still use.

@@ -1,6 +1,6 @@
 //! C02 and C26: the folders of CNI configurations and plugins.
 
-use upkeep::ui::command;
+use upkeep::ui::{command, quoted};
 
 use super::{
     super::finding::{Finding, Level},
@@ -50,11 +50,22 @@ pub fn plugins(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C02", findings, |node| {
         let local = node.local;
         let plugins = current(local).into_iter().flat_map(|config| &config.plugins);
-        let programs = plugins.flat_map(Plugin::programs);
+        let programs = plugins.flat_map(|plugin| plugin.programs().chain(delegates(context, plugin)));
         programs
             .filter_map(|program| unusable(context, node, program))
             .collect::<Vec<_>>()
     });
+}
+
+/// The plugins that a plugin calls, unless its configuration names others.
+fn delegates<'a>(context: &Context<'a>, plugin: &Plugin) -> Vec<&'a str> {
+    let settings: serde_json::Value = serde_json::from_str(&plugin.raw).unwrap_or_default();
+    let is_default = settings["delegate"]["type"].is_null() && plugin.ipam.is_none();
+    let callers = context
+        .catalogue
+        .cnis()
+        .filter(|entry| is_default && entry.plugins.contains(&plugin.kind));
+    callers.flat_map(|entry| &entry.delegates).map(String::as_str).collect()
 }
 
 fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Problem> {
@@ -79,6 +90,21 @@ fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Pro
                 .to_owned(),
         ),
         None => {
+            let mut others = local.programs.iter().filter_map(|path| path.rsplit_once('/'));
+            if let Some((folder, _)) = others.find(|(_, name)| *name == program) {
+                let text = format!("the CNI plugins are in {folder}, but the runtime looks for them in {first}");
+                let link = format!(
+                    "{} && cp -sn {}/* {}",
+                    command("mkdir -p", [first.as_str()]),
+                    quoted(folder),
+                    quoted(first)
+                );
+                return Some(Problem::new(
+                    Level::Crit,
+                    text,
+                    format!("on node NODE, as root: '{link}'"),
+                ));
+            }
             let mut agents = context
                 .cluster
                 .agents
@@ -91,9 +117,21 @@ fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Pro
             };
             (
                 format!("the CNI plugin {program} is not in {first}{elsewhere}"),
-                "restart the pod of the CNI on the node: it installs its plugin; others are in the package \
-                 containernetworking-plugins or kubernetes-cni"
-                    .to_owned(),
+                match (
+                    elsewhere.is_empty(),
+                    context
+                        .catalogue
+                        .cnis()
+                        .any(|entry| entry.plugins.iter().any(|own| own == program)),
+                ) {
+                    (false, true) => format!(
+                        "change the hostPath of the DaemonSet to {first}, or the folder in the configuration of the runtime"
+                    ),
+                    (true, true) => "restart the pod of the CNI on the node: it installs its plugin".to_owned(),
+                    (_, false) => {
+                        "install the package kubernetes-cni or containernetworking-plugins on node NODE".to_owned()
+                    }
+                },
             )
         }
     };

@@ -14,10 +14,10 @@ use super::{
 /// The kind of an item, for a list.
 fn kind(item: &Item) -> &'static str {
     match item {
-        Item::Config(_) => "CNI configurations",
+        Item::Config(_) | Item::Renamed(..) => "CNI configurations",
         Item::File(_) => "files",
         Item::Link(_) => "links",
-        Item::Chain(..) | Item::Rule(..) | Item::Set(_) | Item::Nft(_) => "packet filter rules",
+        Item::Chain(..) | Item::Rule(..) | Item::Set(_) | Item::Hidden(..) | Item::Nft(_) => "packet filter rules",
         Item::Route(_) | Item::PolicyRule(_) => "routes",
         Item::Program(_) | Item::Pin(_) => "BPF programs",
     }

@@ -6,7 +6,7 @@ mod backends;
 mod bridges;
 mod cluster;
 mod commands;
-mod configs;
+pub(super) mod configs;
 mod context;
 mod folders;
 mod host_ports;
@@ -49,6 +49,7 @@ const ALL: &[Check] = &[
     token::expired,
     token::not_renewed,
     sandboxes::damaged,
+    cluster::agents,
     cluster::unavailable_network,
     services::selector,
     services::rules,

@@ -180,5 +180,6 @@ pub fn table(backend: Backend, name: &str, lines: &[&str]) -> Table {
         chains: chains.collect(),
         rules: rules.collect(),
         is_incompatible: false,
+        hidden: None,
     }
 }

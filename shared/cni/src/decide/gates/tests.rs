@@ -84,6 +84,7 @@ fn table(chain: &str) -> Table {
         }],
         rules: Vec::new(),
         is_incompatible: false,
+        hidden: None,
     }
 }
 
@@ -269,8 +270,7 @@ fn pods_stay_without_rescue() {
     let why = "crictl is not installed".to_owned();
     local.unread.insert("crictl version".to_owned(), why);
     for mode in [Mode::NodesOnly, Mode::Rescue] {
-        let wanted = "cannot read which pods use Calico: crictl version: crictl is not installed / 'crictl pods' has \
-                      to work first, as root on node node1";
+        let wanted = "cannot read which pods use Calico: crictl version: crictl is not installed / install the package cri-tools, or curl with HTTP/2, on node node1";
         assert_eq!(said(&local, "calico", mode), [wanted]);
     }
 }

@@ -12,7 +12,7 @@ use crate::{
 /// there that are no BPF programs.
 pub fn detach(claims: &[&Claim], plan: &mut Plan) {
     let programs = claims.iter().filter_map(|claim| match &claim.item {
-        Item::Program(program) => Some(program),
+        Item::Program(program) if program.direction != "cgroup" => Some(program),
         _ => None,
     });
     let (xdp, filters): (Vec<&BpfFilter>, Vec<&BpfFilter>) = programs.partition(|program| program.direction == "xdp");
@@ -32,6 +32,14 @@ pub fn unpin(claims: &[&Claim], plan: &mut Plan) {
         Item::Pin(path) => Some(path.as_str()),
         _ => None,
     });
+    let on_cgroups = claims.iter().filter_map(|claim| match &claim.item {
+        Item::Program(program) if program.direction == "cgroup" => {
+            Some(format!("{} {}", program.link, program.selector))
+        }
+        _ => None,
+    });
+    // Before their maps. It fails for programs with a pinned link, which end with that.
+    plan.remove.extend(batch(Tool::Bpftool, "cgroup detach", on_cgroups));
     plan.remove.extend(paths(Tool::Delete, pins));
 }
 

@@ -35,6 +35,11 @@ pub fn plan(context: &Context<'_>, claims: &[&Claim], plan: &mut Plan) {
 
     plan.remove.extend(paths(Tool::Unmount, mounts.iter().copied()));
     plan.remove.extend(paths(Tool::Delete, files.chain(results)));
+    let renamed = claims.iter().filter_map(|claim| match &claim.item {
+        Item::Renamed(path, original) => Some([path.as_str(), original.as_str()]),
+        _ => None,
+    });
+    plan.remove.extend(paths(Tool::Rename, renamed.flatten()));
 }
 
 /// Whether a path is the folder, or in it.

@@ -54,10 +54,14 @@ pub enum Tool {
     Unmount,
     /// `rm -rf` of paths, each followed by a zero byte.
     Delete,
+    /// `bpftool` with each line.
+    Bpftool,
+    /// `mv -n` of pairs of paths, each followed by a zero byte.
+    Rename,
     /// Writes a file. The first line is its path, the rest its content.
     Write,
     /// Waits until the container runtime has loaded a CNI configuration. The first line is the folder, the second a text that
-    /// `crictl info` shows then.
+    /// `crictl info` shows then. A third has the seconds to wait first.
     Load,
     /// Stops and removes sandboxes, several at the same time. Each line is an ID.
     Sandboxes,

@@ -85,7 +85,18 @@ pub fn plan(context: &Context<'_>, claims: &[&Claim], plan: &mut Plan) {
     plan.switch_off.extend(up);
     // The kernel never deletes `tunl0`. Without an address, it is unused.
     plan.remove.extend(batch(tool, "addr flush", links.iter().map(device)));
-    plan.remove.extend(batch(tool, "link del", links.iter().map(device)));
+    let original = |link: &Link| {
+        context
+            .cnis()
+            .flat_map(|entry| &entry.links)
+            .find_map(|pattern| pattern.original.as_ref().filter(|_| pattern.name.matches(&link.name)))
+    };
+    let created = links.iter().filter(|link| original(link).is_none());
+    plan.remove.extend(batch(tool, "link del", created.map(device)));
+    let renamed = links
+        .iter()
+        .filter_map(|link| Some(format!("dev {} name {}", link.name, original(link)?)));
+    plan.remove.extend(batch(tool, "link set", renamed));
 }
 
 /// Deletes the routes of the CNI. Some of Cilium need another route of its links, with `proto kernel`, which is no claim. It

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Batch, Plan, Tool};
 use crate::{
     decide::{Claim, Item, claim::Context},
-    facts::{IpSet, Rule, Table, TableId},
+    facts::{Family, IpSet, Rule, Table, TableId},
 };
 
 /// Switches off the packet filter of the CNI, and removes it. Sets are last, because rules use them.
@@ -17,6 +17,7 @@ pub fn plan(context: &Context<'_>, claims: &[&Claim], plan: &mut Plan) {
         if !input.is_empty() {
             plan.switch_off.push(Batch { tool, input, undo });
         }
+        plan.remove.extend(delete_hidden(table, claims));
         let input = own.delete_chains();
         if !input.is_empty() {
             plan.remove.push(Batch::new(tool, input));
@@ -141,7 +142,13 @@ impl<'a> Own<'a> {
         let mut called = called_by(false);
         // In such a table, iptables does not show all rules. CNIs keep no unused chains: if no visible rule jumps to one,
         // a hidden rule does.
-        if self.table.is_incompatible {
+        if let Some(hidden) = &self.table.hidden {
+            called.extend(
+                hidden
+                    .iter()
+                    .filter_map(|rule| self.chains.get(rule.target.as_deref()?).copied()),
+            );
+        } else if self.table.is_incompatible {
             called.extend(self.chains.difference(&called_by(true)));
         }
         called
@@ -182,6 +189,25 @@ impl<'a> Own<'a> {
 fn line(command: &str, rule: &Rule) -> Vec<u8> {
     let start = format!("{command} {} ", rule.chain);
     [start.as_bytes(), rule.spec.as_slice(), b"\n".as_slice()].concat()
+}
+
+/// Deletes rules that only nft can show. That cannot be undone, so their chains are emptied first, and deleted in the next
+/// round.
+fn delete_hidden(table: &Table, claims: &[&Claim]) -> Option<Batch> {
+    let family = if table.id.family == Family::V6 { "ip6" } else { "ip" };
+    let is_plain = |name: &str| {
+        name.bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte))
+    };
+    let lines = claims.iter().filter_map(|claim| match &claim.item {
+        Item::Hidden(id, rule) if *id == table.id && is_plain(&id.name) && is_plain(&rule.chain) => Some(format!(
+            "delete rule {family} {} {} handle {}\n",
+            id.name, rule.chain, rule.handle
+        )),
+        _ => None,
+    });
+    let input: String = lines.collect();
+    (!input.is_empty()).then(|| Batch::new(Tool::Nft, input))
 }
 
 /// Switches off and deletes tables of nftables, all in one transaction.

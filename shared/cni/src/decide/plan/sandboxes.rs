@@ -4,7 +4,7 @@
 //! deleted CNI fails each time, because it needs API objects or an agent. So a shim comes first for a moment: a
 //! configuration for the same network in which the plugin `loopback` replaces it. New pods cannot start with it.
 
-mod multus;
+pub(crate) mod multus;
 mod shim;
 #[cfg(test)]
 mod tests;
@@ -62,7 +62,9 @@ pub fn attached<'a>(context: &Context<'a>, target: &Target<'_>, claims: &[&Claim
     // The network of sandboxes without a saved result. Users can delete the configuration while pods are running.
     let lost = match current {
         Some(config) => Some(&config.network),
-        None if leads_to_pods(claims) => {
+        None if leads_to_pods(claims)
+            || !claims.is_empty() && local.runtime.sandboxes.iter().any(|one| never_started(local, one)) =>
+        {
             let mut entries = context.cnis().filter(|entry| target.has(&entry.name));
             entries.find_map(|entry| entry.networks.first())
         }
@@ -77,7 +79,8 @@ pub fn attached<'a>(context: &Context<'a>, target: &Target<'_>, claims: &[&Claim
             let own = results.iter().find(|result| is_result_of(target, result));
             own.or(results.first())?.network.as_str()
         } else {
-            lost.filter(|_| is_alone && has_lost_result(local, sandbox))?.as_str()
+            lost.filter(|_| is_alone && (has_lost_result(local, sandbox) || never_started(local, sandbox)))?
+                .as_str()
         };
         Some(Attached {
             sandbox,
@@ -110,6 +113,17 @@ fn has_lost_result(local: &Local, sandbox: &Sandbox) -> bool {
     is_running && !results.any(|result| result.sandbox == sandbox.id)
 }
 
+/// containerd 1.6 keeps a sandbox that never got its network, and needs the plugin to remove it. It has no container, so no
+/// logs are lost.
+fn never_started(local: &Local, sandbox: &Sandbox) -> bool {
+    let is_empty = local
+        .runtime
+        .with_containers
+        .as_ref()
+        .is_some_and(|ids| !ids.contains(&sandbox.id));
+    is_empty && !sandbox.is_ready && sandbox.is_on_host_network == Some(false)
+}
+
 fn leads_to_pods(claims: &[&Claim]) -> bool {
     let mut claims = claims.iter();
     claims.any(|claim| matches!(&claim.item, Item::Link(link) if link.leads_to_pod))
@@ -120,6 +134,11 @@ pub fn is_only_cni(local: &Local, claims: &[&Claim]) -> bool {
     let (own, shim) = (configs(claims), shim::path(local));
     let mut paths = local.configs.iter().map(|config| config.path.as_str());
     paths.all(|path| path == shim || own.contains(&path))
+}
+
+/// Deletes the CNI configurations in claims.
+pub fn retire(claims: &[&Claim]) -> Option<Batch> {
+    paths(Tool::Delete, configs(claims).into_iter())
 }
 
 /// The CNI configurations in claims.
@@ -186,6 +205,17 @@ fn obstacles<'a>(local: &'a Local, attached: &[Attached<'_>]) -> Vec<&'a str> {
         (is_crio || result.is_damaged) && ids.any(|id| *id == result.sandbox)
     });
     results.map(|result| result.path.as_str()).collect()
+}
+
+/// Removes those of these sandboxes that have stopped. kubelet would do that within a minute, but needs a CNI for it.
+pub fn remove_stopped(local: &Local, ids: &BTreeSet<String>) -> Vec<Batch> {
+    let stopped: Vec<&Sandbox> = local
+        .runtime
+        .sandboxes
+        .iter()
+        .filter(|sandbox| !sandbox.is_ready && ids.contains(&sandbox.id))
+        .collect();
+    (!stopped.is_empty()).then(|| remove(&stopped)).into_iter().collect()
 }
 
 fn remove(sandboxes: &[&Sandbox]) -> Batch {

@@ -2,6 +2,7 @@
 
 pub mod outcome;
 pub mod preview;
+mod stays;
 #[cfg(test)]
 mod tests;
 
@@ -48,6 +49,8 @@ pub struct NodePlan {
     pub counts: BTreeMap<&'static str, usize>,
     /// Things that stay: those that only look like a part of the CNI, and those that other programs use.
     pub doubts: Vec<Doubt>,
+    /// Why the node is not clean after the plan: what the user has to remove or check.
+    pub stays: Vec<outcome::Reason>,
     /// Its files and folders, to be saved first.
     pub files: Vec<String>,
     /// The IDs of the sandboxes that the CNI has connected.
@@ -62,6 +65,8 @@ pub struct NodePlan {
     pub first: Vec<Batch>,
     /// Removes everything else.
     pub plan: Plan,
+    /// Deletes only its CNI configurations, so that no new pod uses it.
+    pub retire: Vec<Batch>,
 }
 
 impl Removal<'_> {
@@ -81,11 +86,12 @@ impl Removal<'_> {
         let attached = sandboxes::attached(&context, target, &claims).unwrap_or_default();
         let first = match self.mode {
             Mode::NodesOnly => Vec::new(),
-            Mode::Rescue => sandboxes::plan(local, &attached, &claims),
+            Mode::Rescue | Mode::Uninstall => sandboxes::plan(local, &attached, &claims),
         };
         let plan = plan::plan(&context, &claims);
 
         let kept = plan::kept(&context, &claims);
+        let stays = stays::of(&context, target, &claims, &kept);
         claims.retain(|claim| !kept.contains(claim));
         owned.doubts.extend(kept.into_iter().map(|claim| Doubt {
             cni: claim.cni.clone(),
@@ -114,7 +120,10 @@ impl Removal<'_> {
             sandboxes: attached.iter().map(|one| one.sandbox.id.clone()).collect(),
             pods: attached.iter().map(pod).collect(),
             running: attached.iter().filter(|one| one.sandbox.is_ready).count(),
-            is_only_cni: sandboxes::is_only_cni(local, &claims),
+            is_only_cni: sandboxes::is_only_cni(local, &claims)
+                && !claims.iter().any(|claim| matches!(claim.item, Item::Renamed(..))),
+            stays,
+            retire: sandboxes::retire(&claims).into_iter().collect(),
             first,
             plan,
             doubts: owned.doubts,
@@ -134,7 +143,7 @@ impl NodePlan {
         }
     }
 
-    /// Whether the node has nothing of the CNI.
+    /// Whether nothing is left that a plan can remove.
     pub fn is_empty(&self) -> bool {
         self.counts.is_empty() && self.plan.is_empty()
     }

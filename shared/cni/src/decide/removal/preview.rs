@@ -5,7 +5,11 @@ use std::{
     slice,
 };
 
-use upkeep::{ssh::HostError, ui::plural};
+use serde::Serialize;
+use upkeep::{
+    ssh::HostError,
+    ui::{list, plural},
+};
 
 use super::{
     NodePlan, Removal, SANDBOXES,
@@ -15,7 +19,7 @@ use crate::{
     decide::{
         doctor::diagnose,
         finding::{Finding, Level},
-        target::Mode,
+        target::{Mode, Target},
         unread::{Unread, unread},
     },
     facts::{Cluster, Local, Machine, NodeResidue, Objects, Policies},
@@ -56,6 +60,32 @@ pub struct Preview {
     pub bare: Vec<String>,
     /// Why pods on these nodes cannot stop.
     pub findings: Vec<Finding>,
+    /// What happens first, if the CNI is installed.
+    pub uninstall: Option<Uninstall>,
+}
+
+/// What the removal of an installed CNI means for workloads.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Uninstall {
+    /// Whether no other CNI takes over.
+    pub outage: bool,
+    /// The CNIs that do.
+    pub successors: Vec<String>,
+    /// The pods that are evicted, or deleted in an outage.
+    pub pods: Vec<String>,
+    /// The other pods that use the CNI, such as those of DaemonSets. They are stopped on their nodes.
+    pub restarted: Vec<String>,
+    /// The budgets of `pods`. They hold, unless it is an outage.
+    pub budgets: Vec<String>,
+    /// What is lost with `pods`.
+    pub losses: Vec<String>,
+    /// The NetworkPolicies that the CNI enforces.
+    pub network_policies: Policies,
+    /// Its DaemonSets, and the resources of its operator.
+    pub agents: Vec<String>,
+    /// The nodes that an interrupted run has left cordoned.
+    pub cordoned: Vec<String>,
 }
 
 impl Preview {
@@ -71,13 +101,14 @@ impl Preview {
             read: 0,
             unknown: Vec::new(),
             unreachable: unreachable.map(|machine| machine.node.clone()).collect(),
-            unread: important(machines),
+            unread: important(machines, removal.target),
             objects: objects.map(Objects::names).unwrap_or_default(),
             policies: objects.map(|objects| objects.policies.clone()).unwrap_or_default(),
             node_objects: objects.map(|objects| objects.nodes.clone()).unwrap_or_default(),
             without_pods: Vec::new(),
             bare: Vec::new(),
             findings: Vec::new(),
+            uninstall: None,
         };
         for machine in machines {
             let local = machine.local.as_ref().ok().filter(|local| local.is_root);
@@ -89,7 +120,17 @@ impl Preview {
                     let refused = Outcome::new(&plan.node, &plan.counts, plan.counts.clone(), reasons);
                     preview.refused.push(refused);
                 }
-                _ if !important(slice::from_ref(machine)).is_empty() => preview.unknown.push(machine.node.clone()),
+                _ if !important(slice::from_ref(machine), removal.target).is_empty() => {
+                    preview.unknown.push(machine.node.clone())
+                }
+                Some(plan) if !plan.stays.is_empty() => {
+                    preview.unread.extend(plan.stays.into_iter().map(|reason| Unread {
+                        level: Level::Warn,
+                        evidence: format!("{}: {}", plan.node, reason.text),
+                        hint: reason.hint,
+                    }));
+                    preview.unknown.push(plan.node);
+                }
                 Some(plan) if plan.is_only_cni => preview.bare.push(plan.node),
                 _ => {}
             }
@@ -151,7 +192,12 @@ impl Preview {
 
     /// Whether there is nothing to do.
     pub fn is_empty(&self) -> bool {
-        self.nodes.is_empty() && !self.changes_objects()
+        self.nodes.is_empty()
+            && !self.changes_objects()
+            && self
+                .uninstall
+                .as_ref()
+                .is_none_or(|first| first.agents.is_empty() && first.cordoned.is_empty())
     }
 
     /// Whether the CNI has left something in the API.
@@ -187,16 +233,29 @@ impl Preview {
             true => (self.objects.len(), self.policies.count, self.node_objects.len()),
             false => (0, 0, 0),
         };
+        let none = Uninstall::default();
+        let first = self.uninstall.as_ref().unwrap_or(&none);
+        let objects = objects + first.agents.len();
         let changes = [
-            ("stop", self.pods(), "pod"),
+            (
+                if first.successors.is_empty() { "stop" } else { "move" },
+                self.pods().max(first.pods.len()),
+                "pod",
+            ),
             ("clean", self.nodes.len(), "node"),
             ("delete", objects, "API object"),
             ("delete", policies, "policy object"),
             ("repair", node_objects, "Node object"),
+            ("uncordon", first.cordoned.len(), "node"),
         ];
         let changes = changes.into_iter().filter(|(_, count, _)| *count > 0);
         let changes = changes.map(|(verb, count, noun)| format!("{verb} {}", plural(count, noun)));
-        format!("Remove {}: {}?", self.title, changes.collect::<Vec<_>>().join(", "))
+        let risk = if first.outage { " (an outage)" } else { "" };
+        format!(
+            "Remove {}{risk}: {}?",
+            self.title,
+            changes.collect::<Vec<_>>().join(", ")
+        )
     }
 }
 
@@ -204,9 +263,10 @@ fn does_not_respond(machine: &&Machine) -> bool {
     matches!(machine.local, Err(HostError::Unreachable(_) | HostError::TimedOut(_)))
 }
 
-/// What could not be read on nodes, so that something of the CNI may be there. A tool that is not installed does not
-/// matter.
-pub fn important(machines: &[Machine]) -> Vec<Unread> {
+/// What could not be read on nodes, so that something of the CNI may be there. A missing tool matters if
+/// the CNI uses its part of the kernel: the image of an agent brings its own tools.
+pub fn important(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
+    let missing = missing_tools(machines, target);
     let machines = machines.iter().map(|machine| Machine {
         node: machine.node.clone(),
         address: machine.address.clone(),
@@ -214,7 +274,53 @@ pub fn important(machines: &[Machine]) -> Vec<Unread> {
     });
     let mut found = unread(&machines.collect::<Vec<_>>(), &Cluster::default());
     found.retain(|one| one.level >= Level::Warn);
+    found.extend(missing);
     found
+}
+
+fn missing_tools(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
+    let tools = [
+        (
+            "ipset list -t",
+            "ip_set",
+            "ipset",
+            "sets",
+            target.entries().any(|entry| !entry.sets.is_empty()),
+        ),
+        (
+            "nft list chains",
+            "nf_tables",
+            "nftables",
+            "nftables tables",
+            target.entries().any(|entry| !entry.nft.is_empty()),
+        ),
+    ];
+    let found = tools
+        .into_iter()
+        .filter_map(|(command, module, package, items, is_used)| {
+            let lacks = |local: &Local| {
+                local.modules.contains(module)
+                    && local
+                        .unread
+                        .get(command)
+                        .is_some_and(|why| why.ends_with("is not installed"))
+            };
+            let nodes: Vec<&String> = machines
+                .iter()
+                .filter(|machine| machine.local.as_ref().is_ok_and(lacks))
+                .map(|machine| &machine.node)
+                .collect();
+            (is_used && !nodes.is_empty()).then(|| Unread {
+                level: Level::Warn,
+                evidence: format!(
+                    "{}: cannot read the {items} of {}: {package} is not installed",
+                    list(nodes, 5),
+                    target.entry.title
+                ),
+                hint: format!("install the package {package} there, then re-run"),
+            })
+        });
+    found.collect()
 }
 
 /// A node with nothing but what could not be read there. CNIs leave nothing that these programs show, and nothing in a
@@ -223,7 +329,8 @@ fn only_important(local: &Local) -> Local {
     const OTHERS: [&str; 2] = ["ss ", "systemd-analyze "];
     let unread = local.unread.iter().filter(|(what, why)| {
         let is_other = OTHERS.iter().any(|program| what.starts_with(program));
-        !is_other && !why.contains("not supported")
+        // An old ipset says the same about sets that a newer one has created.
+        !is_other && (!why.contains("not supported") || what.starts_with("ipset") && local.modules.contains("ip_set"))
     });
     Local {
         is_root: local.is_root,

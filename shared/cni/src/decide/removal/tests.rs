@@ -122,6 +122,7 @@ fn an_empty_chain_that_others_need_does_not_count() {
         }],
         rules: vec![rule],
         is_incompatible: false,
+        hidden: None,
     };
     let plan = on(
         Local {

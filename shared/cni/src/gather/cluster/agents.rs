@@ -14,7 +14,10 @@ use super::{
     owners::owner,
     reader::{Meta, Reader},
 };
-use crate::{catalogue::Catalogue, facts::Agent};
+use crate::{
+    catalogue::Catalogue,
+    facts::{Agent, UnreadyPod},
+};
 
 /// Where containers see the folder of CNI configurations. Some have a prefix, such as `/host`.
 const CONFIGS: &str = "/etc/cni/net.d";
@@ -113,8 +116,10 @@ struct Pod {
 }
 
 #[derive(Clone, Default, Deserialize)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 struct PodStatus {
+    init_container_statuses: Vec<serde_json::Value>,
+    container_statuses: Vec<serde_json::Value>,
     conditions: Vec<Condition>,
 }
 
@@ -130,38 +135,68 @@ pub async fn read(reader: &Reader<'_>, catalogue: &Catalogue) -> Vec<Agent> {
     };
     let path = "/apis/apps/v1/daemonsets";
     let found = reader.list("daemonsets", path, ListParams::default(), keep).await;
-    let complete = found.into_iter().map(|(agent, labels)| async move {
-        Agent {
-            ready_on: ready_on(reader, &agent, &labels).await,
-            ..agent
-        }
-    });
+    let complete = found
+        .into_iter()
+        .map(|(agent, labels)| async move { with_pods(reader, agent, &labels).await });
     let mut agents = join_all(complete).await;
     // Other users can give their DaemonSets the same names. Checks that need only one use the first.
     agents.sort_by_key(|agent| Reverse(agent.ready_on.len()));
     agents
 }
 
-/// The nodes on which one of its pods is Ready.
-async fn ready_on(reader: &Reader<'_>, agent: &Agent, labels: &str) -> BTreeSet<String> {
+/// Adds which of its pods are Ready.
+async fn with_pods(reader: &Reader<'_>, mut agent: Agent, labels: &str) -> Agent {
     let path = format!("/api/v1/namespaces/{}/pods", agent.namespace);
-    let keep = |pod: Pod| pod.is_ready_of(&agent.name).then_some(pod.spec.node_name);
-    let found = reader.list("pods", &path, ListParams::default().labels(labels), keep);
-    found.await.into_iter().collect()
+    let keep = |pod: Pod| {
+        let mut statuses = pod
+            .status
+            .init_container_statuses
+            .iter()
+            .chain(&pod.status.container_statuses);
+        let reason = statuses
+            .find_map(|status| status["state"]["waiting"]["reason"].as_str())
+            .unwrap_or_default()
+            .to_owned();
+        let (is_own, is_ready) = (
+            pod.is_of(&agent.name) && !pod.spec.node_name.is_empty(),
+            pod.is_ready_of(&agent.name),
+        );
+        is_own.then_some((
+            is_ready,
+            UnreadyPod {
+                name: pod.metadata.name,
+                node: pod.spec.node_name,
+                reason,
+            },
+        ))
+    };
+    let found = reader
+        .list("pods", &path, ListParams::default().labels(labels), keep)
+        .await;
+    for (is_ready, pod) in found {
+        match is_ready {
+            true => drop(agent.ready_on.insert(pod.node)),
+            false => agent.unready.push(pod),
+        }
+    }
+    agent
 }
 
 impl Pod {
-    /// Whether it is Ready, and belongs to this DaemonSet: the labels of two can be equal. All agents use the network of the
-    /// node, because they start before there is another one. Most users may not run such pods.
     fn is_ready_of(&self, set: &str) -> bool {
+        self.is_of(set)
+            && self
+                .status
+                .conditions
+                .iter()
+                .any(|condition| condition.is_true("Ready"))
+    }
+
+    /// Whether it belongs to this DaemonSet: the labels of two can be equal. All agents use the network of the
+    /// node, because they start before there is another one. Most users may not run such pods.
+    fn is_of(&self, set: &str) -> bool {
         let mut owners = self.metadata.owner_references.iter();
-        let is_ready = self
-            .status
-            .conditions
-            .iter()
-            .any(|condition| condition.is_true("Ready"));
-        is_ready
-            && self.spec.host_network
+        self.spec.host_network
             && self.metadata.deletion_timestamp.is_none()
             && owners.any(|owner| owner.controller && owner.kind == "DaemonSet" && owner.name == set)
     }
@@ -200,6 +235,7 @@ impl From<DaemonSet> for Agent {
             desired: status.desired_number_scheduled,
             ready: status.number_ready,
             ready_on: BTreeSet::new(),
+            unready: Vec::new(),
         }
     }
 }

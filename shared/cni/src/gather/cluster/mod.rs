@@ -36,6 +36,7 @@ pub async fn read(connection: &Connection, catalogue: &Catalogue) -> Cluster {
     }
     ranges.extend(apis.pools);
     Cluster {
+        is_absent: false,
         pools: pools(&ranges, &nodes),
         nodes,
         agents,

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::facts::Owner;
 
-const HELM: &str = "Helm";
+pub const HELM: &str = "Helm";
 /// The group of the controller in k3s and RKE2 that installs Helm charts.
 const CHARTS: &str = "helm.cattle.io";
 

@@ -31,6 +31,7 @@ pub struct Meta {
     pub annotations: BTreeMap<String, String>,
     pub owner_references: Vec<OwnerReference>,
     pub deletion_timestamp: Option<String>,
+    pub finalizers: Vec<String>,
 }
 
 /// An object of which only the metadata was requested.

@@ -27,6 +27,35 @@ show() {
 	return 1
 }
 
+# try KIND PROGRAM...: the same for output that not each release of a program has. It reports no failure.
+try() {
+	kind=$1
+	shift
+	text=$($limit "$@" </dev/null) || return
+	# iproute2 4.14 to 4.16 accepts -j for routes, and prints text.
+	case " $* " in *' -j '*) case $text in '['*) ;; *) return 1 ;; esac ;; esac
+	section "$kind" "$*" "$text"
+}
+
+# links_as_text: for iproute2 before 4.14, for releases that crash with -d, and for busybox.
+links_as_text() {
+	try textlinks ip -o -d link || show textlinks ip -o link || return
+	section kinds '' "$(grep -H '' /sys/class/net/*/type /sys/class/net/*/uevent /sys/class/net/*/tun_flags)"
+	show addresses ip -o addr
+}
+
+# The BPF programs on cgroups. CNIs attach them to the root of a mount.
+cgroup_programs() {
+	while read -r _ path type _; do
+		if [ "$type" = cgroup2 ] && text=$($limit bpftool cgroup show "$path" </dev/null); then
+			section cgroup "$path" "$text"
+		elif [ "$type" = cgroup2 ]; then
+			return
+		fi
+	done </proc/self/mounts
+	section tool bpftool ''
+}
+
 # chains iptables-nft ip TABLES: the chains of these tables, each as iptables-save prints a table.
 # If nft has added rules to a table, iptables-save skips it, but iptables still shows the chains without such rules.
 chains() {
@@ -53,6 +82,7 @@ rules() {
 	skipped=$(printf '%s\n' "$text" | sed -n "s/^# Table .\(.*\)' is incompatible.*/ \1 /p")
 	if [ "$skipped" ]; then
 		section "chains$1" "${saver%-save} -S" "$(chains "${saver%-save}" "$3" "$skipped" </dev/null)"
+		for table in $skipped; do show "hidden$1" nft -a list table "$3" "$table"; done
 	fi
 }
 
@@ -62,8 +92,8 @@ filters() {
 		case $kind in
 		clsact | ingress)
 			for direction in ingress egress; do
-				printf '\n%s %s\n' "$link" "$direction"
-				$limit tc -j filter show dev "$link" "$direction" </dev/null
+				printf '\n# %s %s\n' "$link" "$direction"
+				$limit tc filter show dev "$link" "$direction" </dev/null || echo failed
 			done
 			;;
 		esac
@@ -71,9 +101,10 @@ filters() {
 }
 
 network() {
-	show links ip -j -d addr
+	try links ip -j -d addr || links_as_text
 	for family in 4 6; do
-		show routes ip "-$family" -j -d route show table all
+		try routes ip "-$family" -j -d route show table all || try "textroutes$family" ip "-$family" -o -d route show table all ||
+			show "bareroutes$family" ip "-$family" -o route show table all
 		show "policy$family" ip "-$family" rule
 	done
 	rules 4 iptables ip
@@ -83,6 +114,11 @@ network() {
 	show listeners ss -lntup
 	show qdiscs tc qdisc show
 	section filters 'tc filter show' "$(printf '%s\n' "$text" | filters)"
+	if command -v bpftool >/dev/null; then cgroup_programs; fi
+	# A kernel without modules has everything built in.
+	for module in ip_set nf_tables; do
+		if [ -d "/sys/module/$module" ] || [ ! -e /proc/modules ]; then section module "$module" ''; fi
+	done
 	if [ -d /sys/fs/bpf ]; then show pins find /sys/fs/bpf -type f; fi
 	section sysctls '' "$(grep -H '' /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv4/conf/*/rp_filter \
 		/proc/sys/net/ipv6/conf/all/forwarding /proc/sys/net/bridge/bridge-nf-call-ip*tables)"
@@ -112,15 +148,35 @@ setting() {
 		sed -n 's|^\(/.*[^/]\)/*$|\1|p'
 }
 
+# The same as crictl reads. Of the configuration only the part for CNI: the rest can contain passwords.
+runtime_by_curl() {
+	text=$(cri Version '\0' | base64) && [ "$text" ] || return
+	section criversion 'crictl version' "$text"
+	info=$(cri Status '\2\10\1' | tr -c ' -~' '\n' | sed -n 's/^.\{0,2\}\({"PluginDirs".*}\)$/{"cniconfig":\1}/p' | hide)
+	if [ "$info" ]; then section info 'crictl info' "$info"; fi
+	text=$(cri ListPodSandbox '\0' | base64)
+	section crisandboxes 'crictl pods' "$text"
+	for id in $(printf '%s\n' "$text" | base64 -d | cri_ids); do
+		section cristatus 'crictl inspectp' "$(cri PodSandboxStatus 'B\n@%s' "$id" | base64)"
+	done
+}
+
 runtime() {
 	info=''
 	find_socket
 	section socket '' "$socket"
+	if [ "$socket" ] && ! command -v crictl >/dev/null && runtime_by_curl; then return; fi
 	if [ "$socket" ] && show version crictl version; then
+		version=$text
 		info=$($limit crictl info </dev/null | hide)
 		section info 'crictl info' "$info"
 		show sandboxes crictl pods -o json
 		section namespaces 'crictl inspectp' "$(printf '%s\n' "$text" | ids | xargs -r $limit crictl inspectp -q | shorten)"
+		case $version,$text in *'RuntimeVersion:  1.'*NOTREADY* | *'RuntimeVersion:  v1.'*NOTREADY*)
+			text=$($limit crictl ps -a -o json </dev/null) &&
+				section containers '' "$(printf '%s\n' "$text" | shorten | sed -n 's/^ *"podSandboxId": *"\(.*\)",*$/\1/p')"
+			;;
+		esac
 	fi
 }
 
@@ -168,11 +224,27 @@ files() {
 	patterns=$(printf '%s\n' "$folder" "$folder/*" '/var/lib/cni/results/*' '/var/lib/cni/cache/results/*' && cat)
 	section files stat "$(list -L; list -e -L)"
 	resolve
+	# Where people and packages install plugins.
+	for path in /opt/cni/bin/* /etc/cni/bin/* /usr/lib/cni/* /usr/libexec/cni/*; do
+		if [ -x "$path" ]; then section program "$path" ''; fi
+	done
+	for path in /etc/kubernetes/kubelet.conf /var/lib/kubelet/kubeconfig /var/lib/rancher/*/agent/kubelet.kubeconfig \
+		/var/lib/k0s/kubelet.conf /var/snap/microk8s/current/credentials/kubelet.config; do
+		if [ -e "$path" ]; then section joined "$path" ''; fi
+	done
 	for folder in $(setting PluginDirs); do
 		patterns="$folder/*"
 		section plugins "$folder" "$(list -e -L)"
 		section mount "$folder" "$(findmnt -n -o OPTIONS -T "$folder")"
 	done
+}
+
+# k3s_settings PROCESS: those that turn off a part of its network.
+k3s_settings() {
+	{
+		cat /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml /etc/systemd/system/k3s.service
+		cat "$1/cmdline"
+	} | sed 's/#.*//' | tr -cs 'A-Za-z0-9-' ' ' | grep -Eo 'flannel-backend [a-z-]+|disable-network-policy( false)?'
 }
 
 # The programs in the network of the node, and their cgroups. Not their options, which can contain passwords.
@@ -186,6 +258,7 @@ processes() {
 		if [ -z "$first" ]; then continue; fi
 		while read -r group; do groups="$groups $group"; done <"$process/cgroup"
 		section process "$name" "$groups"
+		case $name in k3s | k3s-server) section k3s '' "$(k3s_settings "$process")" ;; esac
 		# Subcommands tell an agent from a CNI plugin of the same name: `calico component felix`. `read` leaves out the zero
 		# bytes between them.
 		case ${first##*/} in
@@ -199,6 +272,9 @@ processes() {
 }
 
 gather() {
+	for path in /run/kubectl-upkeep.*.*; do
+		if [ -d "$path" ]; then section busy '' ''; fi
+	done
 	section user '' "$(id -u)"
 	section kernel '' "$(uname -r)"
 	# As the kubelet reads it.

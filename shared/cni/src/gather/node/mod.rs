@@ -3,7 +3,7 @@
 mod parse;
 pub mod plugins;
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use upkeep::ssh::{Host, Script};
 
@@ -13,6 +13,27 @@ use crate::facts::Machine;
 /// Prints the state of the network, the container runtime and the files of a node. It changes nothing.
 const GATHER: Script = Script::new(TEXT);
 const TEXT: &str = concat!(include_str!("common.sh"), include_str!("gather.sh"));
+
+/// The compressed output of a node, and when it arrived.
+pub struct Seen {
+    /// As [`read_with_output`] returns it.
+    pub output: Vec<u8>,
+    /// When.
+    pub at: Instant,
+}
+
+impl Seen {
+    /// As [`read_with_output`]. Nothing if another run was changing the node.
+    pub fn again(&self, host: &Host) -> Option<(Machine, Vec<u8>)> {
+        let local = Some(parse::local(&self.output)).filter(|local| !local.is_busy)?;
+        let machine = Machine {
+            node: host.node().to_owned(),
+            address: host.address().to_owned(),
+            local: Ok(local),
+        };
+        Some((machine, self.output.clone()))
+    }
+}
 
 /// Reads a node. `patterns` are the files that matter: absolute paths, with `*` for a part of a name. `limit` is for the
 /// login and the script together.
@@ -35,4 +56,4 @@ pub async fn read_with_output(host: &Host, patterns: &[String], limit: Duration)
 
 #[cfg(all(test, target_os = "linux"))]
 #[allow(clippy::unwrap_used)]
-pub mod tests;
+pub(crate) mod tests;

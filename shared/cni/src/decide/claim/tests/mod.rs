@@ -189,5 +189,6 @@ pub fn table(created: &[&str], rules: &[(&str, &[&str])]) -> Table {
             .collect(),
         rules: rules.collect(),
         is_incompatible: false,
+        hidden: None,
     }
 }

@@ -29,9 +29,8 @@ fn an_installed_cni_stays() {
     assert_eq!(
         of_cluster(&cluster),
         [
-            "DaemonSet kube-system/calico-node is still installed / this version removes only a CNI that was deleted \
-             from the cluster: if you no longer need it, run 'kubectl delete -n kube-system daemonset/calico-node' \
-             first"
+            "DaemonSet kube-system/calico-node is still installed / re-run without --rescue and --nodes-only: \
+             then its pods leave while it still works"
         ]
     );
     cluster.agents[1].owner = Some(Owner {
@@ -41,9 +40,8 @@ fn an_installed_cni_stays() {
     assert_eq!(
         of_cluster(&cluster),
         [
-            "DaemonSet kube-system/calico-node is still installed, and Argo CD (net) manages it / this version removes \
-             only a CNI that was deleted from the cluster: uninstall it there first; if Argo CD no longer manages it, run \
-             'kubectl delete -n kube-system daemonset/calico-node'"
+            "DaemonSet kube-system/calico-node is still installed, and Argo CD (net) manages it / re-run without --rescue and --nodes-only: \
+             then its pods leave while it still works"
         ]
     );
 }

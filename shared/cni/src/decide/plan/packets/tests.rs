@@ -53,6 +53,7 @@ fn table(saved: &str) -> Table {
         chains: chains.collect(),
         rules: rules.collect(),
         is_incompatible: false,
+        hidden: None,
     }
 }
 

@@ -46,7 +46,13 @@ pub fn load(local: &Local, network: &str) -> Batch {
         true => mark(network),
         false => String::new(),
     };
-    Batch::new(Tool::Load, format!("{}\n{text}\n", runtime.config_folder))
+    // dockershim and cri-dockerd read the folder every 5 seconds, and show nothing.
+    let wait = if runtime.version.starts_with("docker") {
+        "6\n"
+    } else {
+        ""
+    };
+    Batch::new(Tool::Load, format!("{}\n{text}\n{wait}", runtime.config_folder))
 }
 
 /// Tells what the file is for. Spaces end the name of the network, so no other mark contains it.

@@ -210,6 +210,7 @@ fn the_plugin_of_the_next_cni_removes_sandboxes_without_host_ports() {
             spec: format!("-p tcp -m comment --comment {comment} -j CNI-DN-0").into_bytes(),
         }],
         is_incompatible: false,
+        hidden: None,
     });
     let batches = batches(&local, "calico");
     assert_eq!(batches[0], input(Tool::Sandboxes, "a1\n"));

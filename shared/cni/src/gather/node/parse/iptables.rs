@@ -15,6 +15,7 @@ pub fn tables(backend: Backend, family: Family, text: &[u8]) -> Result<Vec<Table
         chains: Vec::new(),
         rules: Vec::new(),
         is_incompatible,
+        hidden: None,
     };
     let mut tables: Vec<Table> = Vec::new();
     let mut is_complete = true;

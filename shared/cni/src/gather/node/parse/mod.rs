@@ -1,8 +1,11 @@
 //! Turns the output of `gather.sh` into facts.
 
 mod cni;
+mod cri;
 mod crictl;
+mod hidden;
 mod ip;
+mod ip_text;
 mod ipset;
 mod iptables;
 mod nft;
@@ -118,6 +121,7 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
     };
     match kind {
         "user" => local.is_root = text == "0",
+        "busy" => local.is_busy = true,
         "kernel" => local.kernel = text.into_owned(),
         "machine" => text.trim().clone_into(&mut local.machine_id),
         "clock" => local.clock = text.parse().unwrap_or_default(),
@@ -133,6 +137,23 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
         "links" => {
             local.links = up_to(LINKS, ip::links(bytes)?)?;
             local.filters.extend(ip::programs(bytes)?);
+        }
+        "textlinks" => local.links = up_to(LINKS, ip_text::links(&text)?)?,
+        "kinds" => ip_text::kinds(&mut local.links, &text),
+        "addresses" => ip_text::addresses(&mut local.links, &text),
+        "textroutes" => local.routes.extend(ip_text::routes(family, &text, "boot")?),
+        "bareroutes" => local.routes.extend(ip_text::routes(family, &text, "")?),
+        "hidden" => hidden::add(&mut local.tables, family, &text),
+        "cgroup" => tc::add_cgroup(&mut local.filters, &section.name, &text),
+        "module" => drop(local.modules.insert(section.name.clone())),
+        "program" => local.programs.push(section.name.clone()),
+        "joined" => local.joined_by = Some(section.name.clone()),
+        "k3s" => local.k3s = text.into_owned(),
+        "criversion" => local.runtime.version = cri::version(&text)?,
+        "crisandboxes" => local.runtime.sandboxes = up_to(SANDBOXES, cri::sandboxes(&text)?)?,
+        "cristatus" => cri::status(&mut local.runtime.sandboxes, &text),
+        "containers" if local.runtime.version.starts_with("containerd") => {
+            local.runtime.with_containers = Some(text.lines().map(str::to_owned).collect())
         }
         "routes" => local.routes.extend(ip::routes(bytes)?),
         "policy" => local.policy_rules.extend(ip::policy_rules(family, bytes)?),
