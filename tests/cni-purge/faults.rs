@@ -150,13 +150,19 @@ fn hosts_and_connections_fail_at_every_step() {
         .says("NOPASSWD");
 
     let containerd = runtime.start_containerd();
-    // The command reads a host before it asks, before it changes something, and after that.
+    // The command reads a host before it asks, and after it has changed something.
     fail(reading, "ip", "-j -d addr", "1", LOSE);
-    fail(checking, "ip", "-j -d addr", "3", LOSE);
+    fail(
+        checking,
+        "ip",
+        "-j -d addr",
+        "*",
+        &format!("[ -e /sys/class/net/vxlan.calico ] || {{ mkdir /run/once && {LOSE}; }}"),
+    );
     fail(saving, "tar", "*", "1", LOSE);
     // While rules and links are switched off, while a new login confirms that, and while they are deleted. Before that, the
     // command waits once for the lock.
-    fail(changing, "ip", "*-batch*", "1", LOSE);
+    fail(changing, "ip", "*-force -batch*", "1", LOSE);
     fail(changing, "flock", "9", "2", LOSE);
     fail(changing, "ipset", "-exist -", "1", LOSE);
     fail(frozen, "ipset", "-exist -", "1", "kill -STOP -1; kill -STOP $$");
@@ -280,7 +286,7 @@ fn commands_and_the_api_server_end_at_any_time() {
     switching.exec(&["sh", "-c", LOCK]).expect(0);
     let before = [saving, switching].map(state);
     fail(saving, "tar", "*", "1", HOLD);
-    fail(switching, "ip", "*-batch*", "1", HOLD);
+    fail(switching, "ip", "*-force -batch*", "1", HOLD);
     fail(confirming, "flock", "9", "2", HOLD);
     fail(deleting, "ipset", "-exist -", "1", HOLD);
     let mut killed = bed.begin("--nodes-only");

@@ -44,7 +44,7 @@ fn a_move_is_finished_by_the_next_run() {
         killed_at_each(
             bed,
             &[
-                "evicting pod",
+                "pod/web-",
                 "no longer uses Calico",
                 "cp2 uncordoned",
                 "calico-node deleted",

@@ -192,7 +192,12 @@ async fn machines(
         // Without a valid address, the connection fails with the reason.
         let (address, _) = address(node, &cli.ssh.ssh_hosts).unwrap_or_default();
         let host = hosts.host(&name, &address);
-        let work = gather::node::read_with_output(&host, &patterns, cli.timeout);
+        let work = async {
+            match cli.is_removal() {
+                true => gather::node::read_with_output(&host, &patterns, cli.timeout).await,
+                false => (gather::node::read(&host, &patterns, cli.timeout).await, Vec::new()),
+            }
+        };
         let (machine, output) = pending.until(&escape(&name), work).await;
         (
             machine,

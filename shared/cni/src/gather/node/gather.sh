@@ -74,7 +74,7 @@ chains() {
 # rules 4 iptables ip: all rules of a family, of both back ends.
 rules() {
 	# The programs of the old back end load modules. If nobody has used it, this file is empty. Its size is always 0.
-	if [ "$(cat "/proc/net/$3_tables_names")" ]; then show "legacy$1" "$(saver "$2" legacy)"; fi
+	if read -r _ <"/proc/net/$3_tables_names"; then show "legacy$1" "$(saver "$2" legacy)"; fi
 	saver=$(saver "$2" nft)
 	show "nft$1" "$saver"
 	# Without this test, sed would read all rules.
@@ -111,7 +111,6 @@ network() {
 	rules 6 ip6tables ip6
 	show tables nft list chains
 	show sets ipset list -t
-	show listeners ss -lntup
 	show qdiscs tc qdisc show
 	section filters 'tc filter show' "$(printf '%s\n' "$text" | filters)"
 	if command -v bpftool >/dev/null; then cgroup_programs; fi
@@ -120,6 +119,11 @@ network() {
 		if [ -d "/sys/module/$module" ] || [ ! -e /proc/modules ]; then section module "$module" ''; fi
 	done
 	if [ -d /sys/fs/bpf ]; then show pins find /sys/fs/bpf -type f; fi
+}
+
+# What only doctor needs.
+settings() {
+	show listeners ss -lntup
 	section sysctls '' "$(grep -H '' /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv4/conf/*/rp_filter \
 		/proc/sys/net/ipv6/conf/all/forwarding /proc/sys/net/bridge/bridge-nf-call-ip*tables)"
 	if systemctl is-active systemd-networkd >/dev/null; then
@@ -144,6 +148,7 @@ ids() { sed -n 's/^ *"id": *"\([0-9a-f][0-9a-f]*\)",*$/\1/p'; }
 
 # setting KEY: the paths in this part of $info, "KEY": "/a" or "KEY": ["/a", "/b/"], without a slash at the end.
 setting() {
+	[ "$info" ] || return
 	printf '%s' "$info" | tr -d '\n' | sed -n "s/.*\"$1\": *\([^]}:]*\).*/\1/p" | tr '",[ ' '\n\n\n\n' |
 		sed -n 's|^\(/.*[^/]\)/*$|\1|p'
 }
@@ -196,7 +201,9 @@ cni() {
 	done
 	# Each is a line. There can be thousands, because some releases of containerd never delete them. cri-dockerd uses the second
 	# folder.
-	section results '' "$(grep -arH '' /var/lib/cni/results /var/lib/cni/cache/results | head -n 5000 | strip)"
+	if [ -d /var/lib/cni ]; then
+		section results '' "$(grep -arH '' /var/lib/cni/results /var/lib/cni/cache/results | head -n 5000 | strip)"
+	fi
 }
 
 # list TEST [-L]: the files that match $patterns and pass the test. With -L, those to which links lead.
@@ -276,7 +283,8 @@ gather() {
 		if [ -d "$path" ]; then section busy '' ''; fi
 	done
 	section user '' "$(id -u)"
-	section kernel '' "$(uname -r)"
+	read -r text </proc/sys/kernel/osrelease
+	section kernel '' "$text"
 	# As the kubelet reads it.
 	section machine '' "$(cat /etc/machine-id || cat /var/lib/dbus/machine-id)"
 	section clock '' "$(date +%s)"
@@ -284,6 +292,7 @@ gather() {
 	section ssh '' "${SSH_CONNECTION:-$(tr '\0' '\n' <"/proc/$PPID/environ" | sed -n 's/^SSH_CONNECTION=//p')}"
 	if command -v conntrack >/dev/null; then section tool conntrack ''; fi
 	network
+	if [ -z "${for_removal:-}" ]; then settings; fi
 	runtime
 	cni
 	files

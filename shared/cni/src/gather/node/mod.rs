@@ -38,14 +38,24 @@ impl Seen {
 /// Reads a node. `patterns` are the files that matter: absolute paths, with `*` for a part of a name. `limit` is for the
 /// login and the script together.
 pub async fn read(host: &Host, patterns: &[String], limit: Duration) -> Machine {
-    read_with_output(host, patterns, limit).await.0
+    run(host, GATHER, patterns, limit).await.0
 }
 
-/// As [`read`]. Also returns the output of the node, for [`write_rules`]. It is empty if there is none.
+/// As [`read`], for a removal: without what only `doctor` needs. Also returns the output of the node, for
+/// [`write_rules`]. It is empty if there is none.
 pub async fn read_with_output(host: &Host, patterns: &[String], limit: Duration) -> (Machine, Vec<u8>) {
+    const FOR_REMOVAL: Script = Script::new(concat!(
+        "for_removal=yes\n",
+        include_str!("common.sh"),
+        include_str!("gather.sh")
+    ));
+    run(host, FOR_REMOVAL, patterns, limit).await
+}
+
+async fn run(host: &Host, script: Script, patterns: &[String], limit: Duration) -> (Machine, Vec<u8>) {
     let patterns = patterns.iter().flat_map(|pattern| [pattern.as_str(), "\n"]);
     let input = patterns.collect::<String>().into_bytes();
-    let output = host.succeed(GATHER, &input, limit).await;
+    let output = host.succeed(script, &input, limit).await;
     let machine = Machine {
         node: host.node().to_owned(),
         address: host.address().to_owned(),
