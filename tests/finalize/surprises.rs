@@ -34,6 +34,15 @@ fn a_mistake_in_the_name_is_no_success() {
             finalize(scene.cluster, &[words, &[name]].concat()).expect(2);
         }
     }
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(
+        &file,
+        include_str!("../stored/format-2/plan.json").replace("\"stored\"", "\"Stored\""),
+    )
+    .unwrap();
+    finalize(scene.cluster, &["--apply", file.path().to_str().unwrap()])
+        .expect(2)
+        .says("cannot exist");
     finalize(scene.cluster, &["clusterrole", "system:Gone"]).expect(0);
     scene.config_map("mistyped", &["example.com/cleanup"]);
     scene.cluster.delete("v1/ConfigMap", &scene.name, "mistyped");

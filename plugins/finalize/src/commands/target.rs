@@ -108,6 +108,20 @@ pub fn planned(context: &Context<'_>, file: &Path) -> Result<Plan> {
     }
     let target = &plan.target;
     not_of_the_system(target)?;
+    // Only the names of built-in kinds have known rules.
+    let is_impossible = target.name.is_empty() || crate::facts::is_built_in(&target.group) && !can_exist(target);
+    if is_impossible
+        || target
+            .namespace
+            .as_deref()
+            .is_some_and(|namespace| !is_label(namespace))
+    {
+        return Err(Error::usage(format!(
+            "the target of the plan {name} cannot exist: {:?}",
+            target.to_string()
+        ))
+        .hint("write the plan again with --plan-out"));
+    }
     if context
         .discovery
         .versions(&target.group, &target.plural)
