@@ -58,3 +58,13 @@ fn without_ssh() {
         .says("there is no ssh in PATH")
         .says("--no-ssh");
 }
+
+#[test]
+fn a_catalogue_of_format_2_opens() {
+    let file = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../tests/stored/format-2/catalogue.yaml"
+    );
+    let command = plain(&["explain", "flannel", "--catalogue", file]);
+    Ran::to_the_end(command, DEFAULT_TIMEOUT).expect(0).says("k3s-agent");
+}

@@ -9,7 +9,7 @@ use futures::{
 };
 use k8s_openapi::api::core::v1 as core;
 use kube::{ResourceExt as _, api::ListParams};
-use upkeep::{Error, Exit, Result, args::DryRun, client::Connection, report::ObjRef, ui::Ui};
+use upkeep::{Error, Exit, Result, args::DryRun, client::Connection, report::ObjRef, signals::Signals, ui::Ui};
 
 use crate::{
     drive::Then,
@@ -66,11 +66,16 @@ impl Roll<'_> {
             exit: Exit::Done,
             nodes: Vec::new(),
         };
+        // The engine sees only the signals that arrive while it runs.
+        let mut signals = Signals::new();
         for options in self.batches(&self.evacuated().await?) {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
             let plan = self.plan_for(options, ui).await?;
             plan.confirm_part(ui).await?;
+            if let Some(exit) = signals.next().now_or_never() {
+                return Ok(Run { exit, ..whole });
+            }
             let run = with_step(plan, ui, &step).await?;
             whole.nodes.extend(run.nodes);
             whole.exit = run.exit;
@@ -81,7 +86,10 @@ impl Roll<'_> {
                 self.restore_nodes(names, ui).await?;
             }
         }
-        Ok(whole)
+        Ok(Run {
+            exit: signals.next().now_or_never().unwrap_or(whole.exit),
+            ..whole
+        })
     }
 
     /// Those that an interrupted run has left cordoned come first.

@@ -28,7 +28,7 @@ use crate::{
             outcome::ObjectLeft,
             preview::{Preview, Uninstall},
         },
-        uninstall::{Departure, refusals},
+        uninstall::{Departure, refusals, shared_agents},
     },
     facts::{Installation, Machine, Object, Objects},
     gather,
@@ -70,6 +70,7 @@ impl<'a> Installed<'a> {
         };
         let mut found = refusals(&installed.installation, cli.removal.owner_suspended);
         found.extend(installed.departure.refusal());
+        found.extend(shared_agents(removal));
         if installed.has_agent() {
             found.extend(unfit_nodes(preview));
             found.extend(installed.missing_rights().await);
@@ -251,6 +252,9 @@ impl<'a> Installed<'a> {
             }
             Err(error) => with_reasons(stopped(Exit::Incomplete), &error),
         };
+        if backup.folder().read_dir().is_ok_and(|mut files| files.next().is_some()) {
+            ui.status(&format!("the previous state is saved in {}", backup.folder().display()));
+        }
         Err(error.hint(CONTINUE))
     }
 

@@ -169,6 +169,31 @@ fn trial(local: &Local, config: &Config) -> Option<String> {
     Some(format!("{folders}\n{}\n{}\n", plugin.kind, Value::Object(settings)))
 }
 
+/// Canal runs the agents of Calico and Flannel. Where it is installed beside one of them, their items cannot be told apart.
+pub fn shared_agents(removal: &Removal<'_>) -> Vec<Refusal> {
+    let title = &removal.target.entry.title;
+    let others = removal.target.agents(removal.cluster).into_iter().filter_map(|agent| {
+        let named = removal
+            .catalogue
+            .cnis()
+            .filter(|entry| entry.daemonsets.iter().any(|name| name.matches(&agent.name)));
+        let owner = named
+            .max_by_key(|entry| entry.parts.len())
+            .filter(|owner| owner.name != removal.target.entry.name)?;
+        Some(Refusal::new(
+            format!(
+                "DaemonSet {}/{} belongs to {}, which shares its agent with {title}",
+                agent.namespace, agent.name, owner.title
+            ),
+            format!(
+                "if you mean {}, re-run with its name; if both are installed, delete the DaemonSet of the old one",
+                owner.name
+            ),
+        ))
+    });
+    others.collect()
+}
+
 /// Why an installation cannot be removed. `is_suspended`: the user confirms that no tool installs it again.
 pub fn refusals(installation: &Installation, is_suspended: bool) -> Vec<Refusal> {
     let keepers = installation.keepers.iter().filter(|_| !is_suspended).map(|keeper| {

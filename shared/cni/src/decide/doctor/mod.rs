@@ -21,7 +21,7 @@ mod ranges;
 mod sandboxes;
 mod services;
 #[cfg(test)]
-mod testing;
+pub(super) mod testing;
 mod token;
 mod versions;
 

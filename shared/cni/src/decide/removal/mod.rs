@@ -1,5 +1,7 @@
 //! What to do on a node to remove a CNI. The preview and each round of the removal use the same decisions. Pure.
 
+#[cfg(test)]
+mod hosts;
 pub mod outcome;
 pub mod preview;
 mod stays;
@@ -76,6 +78,21 @@ impl Removal<'_> {
         // Where Calico is a part of Canal, the node refuses, so it must not look clean.
         let whole = &context.listed(target.entry).name;
         let mut owned = owned(&context);
+        // Its configuration is deleted with it, also if the next CNI has renamed that.
+        for claim in &mut owned.claims {
+            if let Item::Renamed(path, original) = &claim.item
+                && let Some((_, name)) = original.rsplit_once('/')
+                && target
+                    .entries()
+                    .flat_map(|entry| &entry.configs)
+                    .any(|own| own.matches(name))
+            {
+                *claim = Claim {
+                    cni: whole.clone(),
+                    item: Item::File(path.clone()),
+                };
+            }
+        }
         owned
             .claims
             .retain(|claim| target.has(&claim.cni) || claim.cni == *whole);
