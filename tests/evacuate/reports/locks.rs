@@ -44,7 +44,7 @@ fn r48_a_kubelet_that_keeps_the_lock_fresh_does_not_forbid_the_evacuation() {
     assert_run!(refused, @"
     --- stderr
     error: refused to evacuate r48-a; nothing was changed
-      cause: node/r48-a: root on elsewhere (run 3f3f, pid PID, started TIME ago, last seen TIME ago) is working on it; if that run has died, its lock expires in at most TIME
+      cause: node/r48-a: root on elsewhere (run RUN, pid PID, started TIME ago, last seen TIME ago) is working on it; if that run has died, its lock expires in at most TIME
       hint: wait for that run to end; if no such run exists, re-run with --take-over=3f3f; the node itself can write this lock (an annotation): if its run changes each time, re-run with --take-over=annotation
     --- exit Some(3)
     ");

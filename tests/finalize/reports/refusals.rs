@@ -150,6 +150,10 @@ fn r29_a_rule_that_refuses_every_change() {
 fn r29_a_configuration_that_is_written_back() {
     let scene = Scene::new("r29-gitops");
     scene.config_map("a", &[]);
+    // So many that the namespace controller cannot delete all before the configuration is written back.
+    for number in 0..600 {
+        scene.config_map(&format!("b-{number}"), &[]);
+    }
     let name = webhook(&scene, VALIDATING, &nobody(), &["DELETE"], "", "configmaps");
     // As if Argo CD had applied it from Git.
     let manager = "--field-manager=argocd-controller";

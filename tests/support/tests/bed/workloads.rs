@@ -123,6 +123,8 @@ fn budget_is_counted() {
 #[test]
 fn nodes_die_and_come_back() {
     let ns = Cluster::shared().namespace("dead-nodes");
+    // If most nodes are down, the controller manager taints none.
+    ns.nodes(["a", "b", "c"]);
     let dead = ns.node(Node::new("dead-nodes-dead").dead());
     let [dying] = ns.nodes(["dying"]);
     ns.pod("on-dead", &Shape::new().on(&dead).tolerates_all());
