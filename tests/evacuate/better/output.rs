@@ -314,7 +314,7 @@ fn r50_hidden_characters_are_escaped_in_every_form() {
     );
     wait_for("the policy", testsupport::DEFAULT_TIMEOUT, || {
         let ran = crate::kit::run(crate::kit::command(cluster, &[&a, "-o", "json", "--dry-run=server"]));
-        (ran.code == Some(1)).then_some(())
+        (ran.code == Some(1) && !ran.stdout.contains("r50 says no")).then_some(())
     });
     let hidden = regex::Regex::new(r"[\p{Cf}\p{Zl}\p{Zp}\p{Cc}&&[^\n]]").unwrap();
     for form in ["json", "yaml", "wide", "name"] {
