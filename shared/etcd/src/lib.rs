@@ -1,6 +1,6 @@
 //! Members, quorum and health of etcd, its answers to member changes, and a client for single members.
 //!
-//! Only [`client`] uses the network; the rest is pure.
+//! Only [`client`] uses the network, and [`snapshot`] reads files; the rest is pure.
 
 pub mod client;
 pub mod exposition;
@@ -10,6 +10,7 @@ mod id;
 mod members;
 pub mod metrics;
 pub mod quorum;
+pub mod snapshot;
 pub mod vars;
 mod version;
 pub mod whatif;
@@ -17,6 +18,6 @@ mod wire;
 
 pub use self::{
     id::Id,
-    members::{Member, Members, without_user},
+    members::{Member, Members, StoredMember, without_user},
     version::Version,
 };

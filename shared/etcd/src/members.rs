@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::id::Id;
 
@@ -112,6 +112,33 @@ pub fn without_user(url: &str) -> String {
         Some((_, host)) if scheme.is_empty() => format!("{host}{path}"),
         Some((_, host)) => format!("{scheme}://{host}{path}"),
         None => url.to_owned(),
+    }
+}
+
+/// A member in the JSON of etcd: in its database, on its peer port, and from etcdctl. Empty values are left out.
+#[derive(Debug, Deserialize)]
+pub struct StoredMember {
+    #[serde(alias = "ID")]
+    id: u64,
+    #[serde(default)]
+    name: String,
+    #[serde(default, rename = "peerURLs")]
+    peer_urls: Vec<String>,
+    #[serde(default, rename = "clientURLs")]
+    client_urls: Vec<String>,
+    #[serde(default, rename = "isLearner")]
+    is_learner: bool,
+}
+
+impl From<StoredMember> for Member {
+    fn from(stored: StoredMember) -> Self {
+        Self {
+            id: Id(stored.id),
+            name: stored.name,
+            peer_urls: stored.peer_urls,
+            client_urls: stored.client_urls,
+            is_learner: stored.is_learner,
+        }
     }
 }
 

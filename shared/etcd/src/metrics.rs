@@ -81,7 +81,7 @@ pub struct Metrics {
     pub link_beats: Option<f64>,
     /// The connections to other members.
     pub peers: BTreeMap<Id, Peer>,
-    /// Since 3.6: alarms, with the member that raised each.
+    /// Since 3.6: alarms, with the member that raised each. An alarm that was raised twice stays here after it is disarmed.
     pub alarms: Option<BTreeSet<(Id, Alarm)>>,
 }
 
@@ -187,7 +187,7 @@ impl Metrics {
             Some("CORRUPT") => Alarm::Corrupt,
             _ => return,
         };
-        if let Some(id) = id(sample, "server_id").filter(|_| sample.value == 1.0) {
+        if let Some(id) = id(sample, "server_id").filter(|_| sample.value >= 1.0) {
             alarms.insert((id, alarm));
         }
     }

@@ -114,7 +114,7 @@ pub struct Member {
 
 #[derive(Clone, Copy, PartialEq, Eq, Message)]
 pub struct AlarmRequest {
-    /// 0 lists the alarms.
+    /// 0 lists the alarms, 2 disarms one.
     #[prost(int32, tag = "1")]
     pub action: i32,
     #[prost(uint64, tag = "2")]
@@ -144,6 +144,8 @@ pub struct AlarmMember {
 pub struct RangeRequest {
     #[prost(bytes = "vec", tag = "1")]
     pub key: Vec<u8>,
+    #[prost(bytes = "vec", tag = "2")]
+    pub range_end: Vec<u8>,
     #[prost(int64, tag = "3")]
     pub limit: i64,
     #[prost(bool, tag = "7")]
@@ -160,4 +162,81 @@ pub struct RangeResponse {
     pub header: Option<ResponseHeader>,
     #[prost(int64, tag = "4")]
     pub count: i64,
+}
+
+/// The other fields of `RangeResponse`.
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct KeysResponse {
+    #[prost(message, repeated, tag = "2")]
+    pub kvs: Vec<KeyValue>,
+    #[prost(bool, tag = "3")]
+    pub more: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct KeyValue {
+    #[prost(bytes = "vec", tag = "1")]
+    pub key: Vec<u8>,
+    #[prost(bytes = "bytes", tag = "5")]
+    pub value: prost::bytes::Bytes,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct MemberAddRequest {
+    #[prost(string, repeated, tag = "1")]
+    pub peer_urls: Vec<String>,
+    #[prost(bool, tag = "2")]
+    pub is_learner: bool,
+}
+
+/// `MemberUpdateRequest`. Without URLs, it removes or promotes a member, or makes it the leader.
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct MemberRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(string, repeated, tag = "2")]
+    pub peer_urls: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct CompactionRequest {
+    #[prost(int64, tag = "1")]
+    pub revision: i64,
+    #[prost(bool, tag = "2")]
+    pub physical: bool,
+}
+
+/// Writes or deletes a key without a value, or adds or deletes a role.
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct NameRequest {
+    #[prost(string, tag = "1")]
+    pub name: String,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct RoleListResponse {
+    #[prost(string, repeated, tag = "2")]
+    pub roles: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct AuthenticateRequest {
+    #[prost(string, tag = "1")]
+    pub name: String,
+    #[prost(string, tag = "2")]
+    pub password: String,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct AuthenticateResponse {
+    #[prost(string, tag = "2")]
+    pub token: String,
+}
+
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct SnapshotResponse {
+    #[prost(uint64, tag = "2")]
+    pub remaining_bytes: u64,
+    #[prost(bytes = "bytes", tag = "3")]
+    pub blob: prost::bytes::Bytes,
 }

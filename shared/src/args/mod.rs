@@ -10,7 +10,7 @@ mod typos;
 pub use dry_run::DryRun;
 pub use duration::{parse_duration, parse_request_timeout};
 pub use names::{NAMESPACE, NODE, is_kind, is_label, is_subdomain, namespace_name, node_name, without_kind};
-pub use typos::{meant, parse};
+pub use typos::{meant, parse, parse_from};
 
 use std::path::PathBuf;
 

@@ -5,13 +5,16 @@ use clap::error::{ContextKind, ContextValue, Error};
 /// Parses the command line. If it is invalid, exits with the error of clap, which suggests another flag only for a
 /// typo. From now on, printed commands repeat its flags for the cluster: see [`crate::ui::command`].
 pub fn parse<C: clap::Parser>() -> C {
+    parse_from(std::env::args_os().collect())
+}
+
+/// As [`parse`], for a command line that a plugin has translated.
+pub fn parse_from<C: clap::Parser>(arguments: Vec<std::ffi::OsString>) -> C {
     let mut command = C::command();
-    let parsed = command
-        .try_get_matches_from_mut(std::env::args_os())
-        .and_then(|matches| {
-            crate::ui::Invocation::of(&command, &matches).keep();
-            C::from_arg_matches(&matches).map_err(|error| error.format(&mut command))
-        });
+    let parsed = command.try_get_matches_from_mut(arguments).and_then(|matches| {
+        crate::ui::Invocation::of(&command, &matches).keep();
+        C::from_arg_matches(&matches).map_err(|error| error.format(&mut command))
+    });
     parsed.unwrap_or_else(|error| without_misleading_tips(error).exit())
 }
 

@@ -119,6 +119,8 @@ fn flag(arg: &Arg, name: &str, value: &str) -> String {
     match name {
         _ if is_switch && value == "true" => format!("--{name}"),
         "token" if !value.is_empty() => "--token=TOKEN".to_owned(),
+        "password" => "--password=PASSWORD".to_owned(),
+        "etcd-user" => format!("--{name}={}", value.split(':').next().unwrap_or_default()),
         "server" | "endpoints" => format!("--{name}={}", without_password(value)),
         _ if arg.get_value_hint() == ValueHint::FilePath && is_pipe(Path::new(value)) => format!("--{name}={FILE}"),
         _ => format!("--{name}={value}"),

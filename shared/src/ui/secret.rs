@@ -5,7 +5,7 @@ use super::Ui;
 impl Ui {
     /// Nothing if the echo cannot be turned off.
     #[cfg(unix)]
-    pub(crate) fn ask_secret(&self, question: &str) -> Option<String> {
+    pub fn ask_secret(&self, question: &str) -> Option<String> {
         use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 
         let stdin = std::io::stdin();
@@ -19,8 +19,9 @@ impl Ui {
         answer.ok()
     }
 
+    /// Nothing on this platform.
     #[cfg(not(unix))]
-    pub(crate) fn ask_secret(&self, _: &str) -> Option<String> {
+    pub fn ask_secret(&self, _: &str) -> Option<String> {
         None
     }
 }

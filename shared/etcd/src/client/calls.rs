@@ -6,6 +6,7 @@ use tokio::sync::OnceCell;
 use upkeep::tls::Shown;
 
 use super::{
+    Login,
     fault::Fault,
     grpc::Connection,
     plain::{self, Answer},
@@ -31,7 +32,9 @@ pub struct Client {
     connection: OnceCell<Connection>,
     /// The certificate of the member.
     shown: OnceLock<Shown>,
-    timeout: Duration,
+    pub(super) timeout: Duration,
+    is_patient: bool,
+    login: Option<Login>,
 }
 
 /// The status of a member (`Maintenance/Status`).
@@ -96,6 +99,25 @@ impl Client {
             connection: OnceCell::new(),
             shown: OnceLock::new(),
             timeout,
+            is_patient: false,
+            login: None,
+        }
+    }
+
+    /// Logs in with etcd authentication. Without TLS, the password is sent only to a loopback address.
+    #[must_use]
+    pub fn with_login(self, login: Option<Login>) -> Self {
+        let login = login.filter(|_| self.handshakes.is_some() || Login::stays_local(&self.route.host));
+        Self { login, ..self }
+    }
+
+    /// A new connection to the same member, for requests that take long or have large answers.
+    #[must_use]
+    pub fn patient(&self, timeout: Duration) -> Self {
+        Self {
+            is_patient: true,
+            login: self.login.clone(),
+            ..Self::new(self.route.clone(), self.handshakes.clone(), timeout)
         }
     }
 
@@ -109,7 +131,7 @@ impl Client {
     /// # Errors
     /// Why the connection failed.
     pub async fn connect(&self) -> Result<(), Fault> {
-        let connected = async { self.connection.get_or_try_init(|| self.open()).await.map(drop) };
+        let connected = async { self.connection().await.map(drop) };
         self.in_time(connected).await
     }
 
@@ -254,16 +276,27 @@ impl Client {
         self.in_time(asked).await
     }
 
-    async fn ask<Q, A>(&self, path: &'static str, request: Q) -> Result<A, Fault>
+    pub(super) async fn ask<Q, A>(&self, path: &'static str, request: Q) -> Result<A, Fault>
     where
         Q: prost::Message + 'static,
         A: prost::Message + Default + 'static,
     {
         let asked = async {
-            let connection = self.connection.get_or_try_init(|| self.open()).await?;
+            let connection = self.connection().await?;
             connection.unary(path, request).await
         };
         self.in_time(asked).await
+    }
+
+    pub(super) async fn connection(&self) -> Result<&Connection, Fault> {
+        let open = async || {
+            let mut connection = self.open().await?;
+            if let Some(login) = &self.login {
+                login.authenticate(&mut connection, self.timeout * 2 / 3).await?;
+            }
+            Ok(connection)
+        };
+        self.connection.get_or_try_init(open).await
     }
 
     async fn open(&self) -> Result<Connection, Fault> {
@@ -274,17 +307,17 @@ impl Client {
                 if let Some(shown) = shown(&stream) {
                     let _ = self.shown.set(shown);
                 }
-                Connection::open(stream, &authority).await
+                Connection::open(stream, &authority, self.is_patient).await
             }
             None => {
                 let stream = self.route.dial().await.map_err(|error| Fault::from(&error))?;
-                Connection::open(stream, &authority).await
+                Connection::open(stream, &authority, self.is_patient).await
             }
         }
     }
 
     /// Applies the timeout, and finds the reason if the member closed the connection without one.
-    async fn in_time<T>(&self, asked: impl Future<Output = Result<T, Fault>>) -> Result<T, Fault> {
+    pub(super) async fn in_time<T>(&self, asked: impl Future<Output = Result<T, Fault>>) -> Result<T, Fault> {
         let began = tokio::time::Instant::now();
         let answer = tokio::time::timeout(self.timeout, asked).await;
         let answer = answer.unwrap_or(Err(Fault::Timeout));

@@ -14,7 +14,7 @@ use hyper::{
 };
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use prost::Message;
-use tonic::{Code, Status, body::Body};
+use tonic::{Code, Status, Streaming, body::Body, client::Grpc, metadata::AsciiMetadataValue};
 use tonic_prost::ProstCodec;
 use tower::Service;
 
@@ -25,11 +25,16 @@ const MAX_ANSWER: usize = 4 << 20;
 /// Pings detect a frozen member.
 const PING_EVERY: Duration = Duration::from_secs(2);
 
+/// The same two for operations. etcd closes a connection that waits for an answer and pings more often than every 5 s.
+const PATIENT: (usize, Duration) = (32 << 20, Duration::from_secs(15));
+
 /// A connection. It ends when it is dropped.
 #[derive(Debug)]
 pub struct Connection {
     sender: Sender,
     origin: Uri,
+    max_answer: usize,
+    token: Option<AsciiMetadataValue>,
     driver: tokio::task::JoinHandle<Result<(), hyper::Error>>,
 }
 
@@ -38,7 +43,8 @@ impl Connection {
     ///
     /// # Errors
     /// The stream is closed.
-    pub async fn open<S: Stream + 'static>(stream: S, authority: &str) -> Result<Self, Fault> {
+    pub async fn open<S: Stream + 'static>(stream: S, authority: &str, is_patient: bool) -> Result<Self, Fault> {
+        let (max_answer, ping) = if is_patient { PATIENT } else { (MAX_ANSWER, PING_EVERY) };
         let origin = format!("http://{authority}");
         let origin = origin
             .parse()
@@ -46,8 +52,8 @@ impl Connection {
         let mut builder = http2::Builder::new(TokioExecutor::new());
         builder
             .timer(TokioTimer::new())
-            .keep_alive_interval(PING_EVERY)
-            .keep_alive_timeout(PING_EVERY)
+            .keep_alive_interval(ping)
+            .keep_alive_timeout(ping)
             .max_header_list_size(64 << 10);
         let (sender, connection) = builder
             .handshake(TokioIo::new(stream))
@@ -56,6 +62,8 @@ impl Connection {
         Ok(Self {
             sender: Sender(sender),
             origin,
+            max_answer,
+            token: None,
             driver: tokio::spawn(connection),
         })
     }
@@ -69,15 +77,37 @@ impl Connection {
         Q: Message + 'static,
         A: Message + Default + 'static,
     {
-        let grpc = tonic::client::Grpc::with_origin(self.sender.clone(), self.origin.clone());
-        let mut grpc = grpc.max_decoding_message_size(MAX_ANSWER);
-        grpc.ready().await.map_err(|error| connection_fault(&error))?;
+        let (mut grpc, request) = self.prepare(request).await?;
         let path = PathAndQuery::from_static(path);
-        let answer = grpc.unary(tonic::Request::new(request), path, ProstCodec::<Q, A>::default());
+        let answer = grpc.unary(request, path, ProstCodec::<Q, A>::default());
         answer
             .await
             .map(tonic::Response::into_inner)
             .map_err(|status| status_fault(&status))
+    }
+
+    /// Sends an empty request that has many answers.
+    pub async fn stream<A: Message + Default + 'static>(&self, path: &'static str) -> Result<Streaming<A>, Fault> {
+        let (mut grpc, request) = self.prepare(()).await?;
+        let answers = grpc.server_streaming(request, PathAndQuery::from_static(path), ProstCodec::<(), A>::default());
+        Ok(answers.await.map_err(|status| status_fault(&status))?.into_inner())
+    }
+
+    /// Adds a token of etcd authentication to all later requests.
+    pub fn set_token(&mut self, token: &str) {
+        self.token = token.parse().ok();
+        self.token.iter_mut().for_each(|token| token.set_sensitive(true));
+    }
+
+    async fn prepare<Q>(&self, message: Q) -> Result<(Grpc<Sender>, tonic::Request<Q>), Fault> {
+        let mut grpc =
+            Grpc::with_origin(self.sender.clone(), self.origin.clone()).max_decoding_message_size(self.max_answer);
+        grpc.ready().await.map_err(|error| connection_fault(&error))?;
+        let mut request = tonic::Request::new(message);
+        if let Some(token) = &self.token {
+            request.metadata_mut().insert("token", token.clone());
+        }
+        Ok((grpc, request))
     }
 }
 
@@ -106,7 +136,7 @@ impl Service<Request<Body>> for Sender {
 }
 
 /// The fault behind a gRPC status.
-fn status_fault(status: &Status) -> Fault {
+pub(super) fn status_fault(status: &Status) -> Fault {
     let mut link: Option<&(dyn std::error::Error + 'static)> = std::error::Error::source(status);
     while let Some(error) = link {
         if let Some(error) = error.downcast_ref::<hyper::Error>() {
