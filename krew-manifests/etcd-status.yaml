@@ -15,7 +15,8 @@ spec:
     which needs no etcd certificate. If the API server is down, query etcd directly
     with --endpoints and certificates.
     "kubectl etcd-status what-if" shows what a failure or a membership change would
-    do, and what etcd would answer. The plugin changes nothing.
+    do, and what etcd would answer. Operations such as "recover", "replace",
+    "defrag" and "snapshot save" show their steps and ask first.
   caveats: |
     You need permission to list pods in kube-system and to forward their ports; see
     docs/rbac/etcd-status-look.yaml. Managed control planes (EKS, GKE, AKS) do not

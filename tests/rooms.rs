@@ -40,13 +40,12 @@ const CNI_PURGE: &[&[&str]] = &[
     &["run"],
 ];
 const ETCD_STATUS: &[&[&str]] = &[
-    &["facts", "advisories"],
+    &["facts", "advisories", "options"],
     &["gather", "decide"],
-    &["catalogue", "whatif"],
+    &["catalogue", "whatif", "plan"],
     &["render"],
-    &["cli"],
-    &["access"],
-    &["hosts"],
+    &["cli", "access"],
+    &["hosts", "act"],
     &["run"],
 ];
 
@@ -184,6 +183,7 @@ fn rooms_that_decide_read_no_clock() {
         "finalize/src/scan",
         "../shared/cni/src/decide",
         "etcd-status/src/decide",
+        "etcd-status/src/plan",
     ];
     let is_test = Regex::new(r"/(tests|sim|random)\b").unwrap();
     let reads_clock = |file: &PathBuf| {

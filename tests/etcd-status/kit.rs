@@ -1,19 +1,22 @@
 //! How the plugin is run.
 
 use std::{
+    collections::BTreeSet,
     process::{Child, Command, Stdio},
     time::Duration,
 };
 
 use serde_json::Value;
-use testsupport::{Etcd, Ran};
+use testsupport::{Etcd, Live, Ran};
+
+pub const PLUGIN: &str = env!("CARGO_BIN_EXE_kubectl-etcd_status");
 
 /// The time limit of each run.
-const PATIENCE: Duration = Duration::from_secs(30);
+const PATIENCE: Duration = Duration::from_secs(90);
 
 /// The plugin without environment variables.
 pub fn plain(args: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-etcd_status"));
+    let mut command = Command::new(PLUGIN);
     command.env_clear().args(args);
     command
 }
@@ -102,3 +105,103 @@ impl Drop for Writer {
 pub fn left_out(program: &str) {
     testsupport::skipped(&format!("{program} is missing"));
 }
+
+/// The plugin with the certificates of a cluster.
+pub fn command(etcd: &Etcd, args: &[&str]) -> Command {
+    let mut command = plain(args);
+    command.args(etcd.flags());
+    command
+}
+
+/// Runs printed commands in a shell that has kubectl, the plugin and etcdctl.
+pub fn paste(lines: &str) -> Ran {
+    paste_into(Command::new("sh"), lines)
+}
+
+pub fn paste_into(mut shell: Command, lines: &str) -> Ran {
+    let folders = [PLUGIN.into(), testsupport::program("kubectl").unwrap()]
+        .map(|program| program.parent().unwrap().display().to_string());
+    shell
+        .env_clear()
+        .env("PATH", format!("{}:/usr/bin:/bin", folders.join(":")));
+    shell.args(["-c", lines]).stdin(Stdio::null());
+    run(shell)
+}
+
+/// The command in quotes that follows this text.
+#[track_caller]
+pub fn hinted(ran: &Ran, after: &str) -> String {
+    ran.says(after)
+        .text()
+        .split_once(after)
+        .unwrap()
+        .1
+        .split('\'')
+        .nth(1)
+        .unwrap()
+        .to_owned()
+}
+
+/// The line after the one that begins with this text.
+#[track_caller]
+pub fn line_after<'a>(ran: &'a Ran, title: &str) -> &'a str {
+    ran.says(title)
+        .stdout
+        .lines()
+        .skip_while(|line| !line.starts_with(title))
+        .nth(1)
+        .unwrap()
+}
+
+/// Kills the plugin after each new result line and starts it again, until it prints `last`. Returns all result lines.
+pub fn killed_at_each_step(command: impl Fn() -> Command, last: &str, mut after: impl FnMut(&str)) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    loop {
+        let mut live = Live::start(command());
+        let known: BTreeSet<String> = lines.iter().cloned().collect();
+        let has_news = |said: &str| {
+            said.lines()
+                .take_while(|line| *line != "--- stderr")
+                .any(|line| !known.contains(line))
+        };
+        while live.is_running() && !has_news(&live.said()) {
+            std::thread::sleep(Duration::from_millis(5));
+        }
+        let is_last = !live.is_running() || live.said().split("--- stderr").next().unwrap().contains(last);
+        if !is_last {
+            live.signal("KILL");
+        }
+        let ran = live.finish();
+        eprintln!("after {:?}: {}", ran.took, ran.text());
+        for line in ran.stdout.lines().filter(|line| !known.contains(*line)) {
+            after(line);
+            lines.push(line.to_owned());
+        }
+        if is_last {
+            ran.expect(0);
+            return lines;
+        }
+    }
+}
+
+/// Makes a test of each function for each release of etcd.
+macro_rules! on_each_release {
+    ($($test:ident),+) => {
+        $crate::kit::on_each_release!(v3_4: "etcd-3.4", $($test),+);
+        $crate::kit::on_each_release!(v3_5: "etcd-3.5", $($test),+);
+        $crate::kit::on_each_release!(v3_6: "etcd", $($test),+);
+        $crate::kit::on_each_release!(v3_7: "etcd-3.7", $($test),+);
+    };
+    ($module:ident: $release:literal, $($test:ident),+) => {
+        mod $module {
+            $(#[test]
+            fn $test() {
+                match testsupport::program($release) {
+                    Ok(_) => super::$test($release),
+                    Err(_) => $crate::kit::left_out(&$release.replace('-', " ")),
+                }
+            })+
+        }
+    };
+}
+pub(crate) use on_each_release;

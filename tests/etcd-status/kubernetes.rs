@@ -11,17 +11,17 @@ use crate::{
     proxy::{Proxy, request},
 };
 
-fn as_user(kubeconfig: &Path, args: &[&str]) -> Ran {
+pub fn as_user(kubeconfig: &Path, args: &[&str]) -> Ran {
     let mut command = plain(args);
     command.arg("--kubeconfig").arg(kubeconfig);
     run(command)
 }
 
-fn through(stacked: &Stacked, args: &[&str]) -> Ran {
+pub fn through(stacked: &Stacked, args: &[&str]) -> Ran {
     as_user(stacked.cluster.kubeconfig(), args)
 }
 
-fn three() -> Stacked {
+pub fn three() -> Stacked {
     let stacked = Stacked::over(Etcd::start(&[ETCD; 3]));
     stacked.etcd.wait_healthy();
     stacked

@@ -4,7 +4,7 @@
 //! There is one test, because the cluster takes a minute to start. If it fails, its output names the case.
 
 #[path = "notes/seat.rs"]
-mod seat;
+pub mod seat;
 
 use std::{fs, os::unix::fs::MetadataExt as _, thread, time::Instant};
 

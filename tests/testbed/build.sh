@@ -34,6 +34,7 @@ calico=github.com/projectcalico/calico
 programs=(
 	"etcd|etcd|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.6."
 	"etcdctl|etcd|go.etcd.io/etcd/etcdctl/v3|-s -w|etcdctl version: 3.6."
+	"etcdutl|etcd|go.etcd.io/etcd/etcdutl/v3|-s -w|no version"
 	"etcd-3.5|etcd-3.5|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.5."
 	"etcd-3.6.5|etcd-3.6.5|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.6.5"
 	"etcd-3.7|etcd-3.7|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.7."
@@ -65,7 +66,7 @@ programs=(
 )
 
 control_plane="etcd kwok kube-apiserver kube-controller-manager kube-scheduler kubectl"
-etcds="etcd etcdctl etcd-3.5 etcd-3.6.5 etcd-3.7"
+etcds="etcd etcdctl etcdutl etcd-3.5 etcd-3.5.21 etcd-3.6.5 etcd-3.7"
 cni_plugins="cni-bandwidth cni-host-local cni-loopback cni-portmap"
 nodes="containerd containerd-shim-runc-v2 ctr crictl runc kubelet calico calico-felix $cni_plugins"
 
@@ -255,7 +256,7 @@ nodes)
 	;;
 gate)
 	prepare_etcd_faults
-	chosen="$etcds etcd-3.5.21 etcd-3.7.0"
+	chosen="$etcds etcd-3.7.0"
 	;;
 test | kubeadm)
 	prepare_hosts

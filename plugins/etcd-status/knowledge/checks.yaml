@@ -12,8 +12,8 @@
     Kubernetes cannot change anything. A voter that never started counts as failed.
   fix: >-
     Start failed members again: two of three are enough. `kubectl etcd-status --ssh --sudo` shows why they do not run. Do not add or
-    remove members, because that needs a quorum as well. Save a snapshot of each member that answers. Only if too few members can
-    ever start again, restore the snapshot with the highest revision, or start one member with `--force-new-cluster`.
+    remove members, because that needs a quorum as well. `kubectl etcd-status recover` starts what it can. If too few members can
+    ever start again, it ranks the survivors and shows the command that restores one.
   sources: [https://etcd.io/docs/v3.6/faq/, https://etcd.io/docs/v3.6/op-guide/recovery/]
 
 - id: Q2
@@ -114,7 +114,7 @@
     A control plane node has no etcd member, although the others have one. Its join failed, or its member was removed.
   fix: >-
     If the node has an etcd pod, first compare `etcdctl member list` on each member: a wrong list can hide a member that works. Only
-    if none lists the node, run `kubeadm reset` on it, then join it again as a control plane node.
+    if none lists the node, and kubeadm has installed it, run `kubeadm reset` on it and join it again.
   sources: [https://etcd.io/docs/v3.6/op-guide/runtime-configuration/]
 
 - id: M5
@@ -200,6 +200,15 @@
   fix: Move the manifest back with the command in the hint. The kubelet starts etcd within 20 seconds.
   sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
 
+- id: M13
+  title: Second static pod manifest
+  levels: WARN
+  meaning: >-
+    With `--ssh`: `/etc/kubernetes/manifests` has a copy of the manifest of etcd, such as `etcd.yaml.backup`. The kubelet reads
+    every file whose name does not begin with a dot. It may run the copy, and ignore an upgrade or a restore.
+  fix: Move the copy to another folder. etcd restarts, so do it only while all other members work.
+  sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
+
 - id: L1
   title: etcd does not start
   levels: WARN, CRIT
@@ -254,7 +263,7 @@
     NOSPACE: the database of a member reached its quota, and the whole cluster accepts no writes. CORRUPT: the data of members
     differ. `etcdctl endpoint health` of 3.4 still reports healthy, and the etcd pods of kubeadm stay Ready.
   fix: >-
-    NOSPACE: compact, defragment each member, then run `etcdctl alarm disarm`. CORRUPT: find the member with the different checksum
+    NOSPACE: `kubectl etcd-status recover` compacts, defragments and disarms. CORRUPT: find the member with the different checksum
     and replace it. Do not disarm the alarm before that.
   sources: [https://etcd.io/docs/v3.6/op-guide/maintenance/, https://etcd.io/docs/v3.6/op-guide/data_corruption/]
 
@@ -264,7 +273,7 @@
   meaning: >-
     The database file uses 65 % (INFO), 75 % (WARN) or 85 % (CRIT) of its quota. When one member reaches the quota, etcd accepts no
     writes (A1).
-  fix: Defragment one member at a time, the leader last.
+  fix: Run `kubectl etcd-status defrag`. It defragments one member at a time, the leader last.
   sources: [https://etcd.io/docs/v3.6/op-guide/maintenance/]
 
 - id: D2
@@ -370,7 +379,7 @@
     (INFO). For certificates with a lifetime below 90 days, the limits are the last third and the last tenth. Open connections
     continue after that date, new ones fail.
   fix: >-
-    On the node of the member, run `kubeadm certs renew etcd-server` and `kubeadm certs renew etcd-peer`, then restart etcd.
+    With kubeadm, run on the node of the member `kubeadm certs renew etcd-server` and `kubeadm certs renew etcd-peer`, then restart etcd.
   sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 - id: C3
@@ -504,7 +513,7 @@
   meaning: >-
     The liveness probe of an etcd pod uses `/health`, which fails during an alarm and without a leader. The kubelet then keeps
     restarting etcd.
-  fix: Change the path of the probe to `/livez`, as in current kubeadm manifests.
+  fix: Change the path of the probe to `/livez`. Before etcd 3.5.11, use `/health?exclude=NOSPACE&serializable=true`.
   sources: [https://github.com/etcd-io/etcd/issues/14497, https://github.com/etcd-io/etcd/issues/13340]
 
 - id: W1

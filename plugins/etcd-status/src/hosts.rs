@@ -16,7 +16,10 @@ use upkeep::{
 use crate::{
     access::connect,
     cli::Cli,
-    decide::hosts::{HostState, tools},
+    decide::{
+        hosts::{HostState, tools},
+        own_command,
+    },
     facts::HostAnswer,
     gather::{hosts::look, kubernetes},
     render,
@@ -96,7 +99,7 @@ async fn check_names(cli: &Cli, connection: &Connection, names: &[&str], nodes: 
 
 /// The nodes in the cluster, and those that only the command line names: the API server can be down.
 async fn nodes(cli: &Cli, ui: &Ui, names: &[&str]) -> Result<Vec<Node>> {
-    let listed = match connect(cli, ui).await {
+    let listed = match connect(&cli.options(ui)?, ui).await {
         Ok(connection) => {
             let listed = kubernetes::nodes(&connection, names).await;
             if let Ok(nodes) = &listed {
@@ -129,12 +132,8 @@ async fn nodes(cli: &Cli, ui: &Ui, names: &[&str]) -> Result<Vec<Node>> {
         }
     }
     match nodes.is_empty() {
-        true => Err(
-            Error::failed("the API server lists no control plane nodes").hint(format!(
-                "name the nodes: '{}'",
-                cli.same_access("kubectl etcd-status hosts NODE...")
-            )),
-        ),
+        true => Err(Error::failed("the API server lists no control plane nodes")
+            .hint(format!("name the nodes: '{}'", own_command(&["hosts", "NODE..."])))),
         false => Ok(nodes),
     }
 }

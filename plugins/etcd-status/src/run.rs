@@ -1,13 +1,22 @@
-//! Runs the command: the status, explain, hosts or what-if.
+//! Runs the command: the status, explain, hosts, what-if or an operation.
 
-use upkeep::{Exit, Result, client::log_to_stderr, ui::Ui};
+use std::path::Path;
+
+use serde::Serialize;
+use upkeep::{Exit, Result, args::DryRun, client::log_to_stderr, ui::Ui};
 
 use crate::{
     access::Access,
+    act::{self, snapshot},
     catalogue,
     cli::{Cli, Wanted},
-    decide::{Diagnosis, Verdict, changes},
-    hosts, render,
+    decide::{Diagnosis, Verdict, changes, own_command},
+    facts::Facts,
+    hosts,
+    render::{
+        self, Form,
+        data::{self, SnapshotFile},
+    },
     whatif::{self, Topology},
 };
 
@@ -18,10 +27,12 @@ use crate::{
 pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     log_to_stderr(cli.kube.verbosity, ui);
     let form = cli.output.unwrap_or_default();
+    DryRun::warn(cli.operation.dry_run, ui);
+    let consent = cli.operation.consent();
     match cli.wanted()? {
         Wanted::Status => {
-            let access = Access::open(cli, ui).await?;
-            let (facts, diagnosis) = access.diagnose(cli).await;
+            let access = open(cli, ui).await?;
+            let (facts, diagnosis) = status(cli, &access).await;
             render::show(ui, form, &facts, &diagnosis)?;
             match cli.watch {
                 true => watch(cli, ui, &access, diagnosis).await,
@@ -33,14 +44,80 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         Wanted::Hosts(names) => hosts::run(cli, ui, names).await,
         Wanted::Sizes => render::sizes::print(ui, cli.output),
         Wanted::WhatIf(words) => what_if(cli, ui, words).await,
+        Wanted::Operation(operation) => {
+            let lines = if form.document().is_some() {
+                ui.aside()
+            } else {
+                ui.clone()
+            };
+            let report = act::operate(&open(cli, ui).await?, &operation, &consent, &lines).await;
+            if let Some(format) = form.document() {
+                data::document(ui, format, "EtcdOperation", Some(&report), report.error.as_ref())?;
+            }
+            report.error.map_or(Ok(Exit::Done), Err)
+        }
+        Wanted::Usage => {
+            let usage = act::usage(&open(cli, ui).await?, ui).await;
+            print(ui, form, "EtcdUsage", usage, |usage| {
+                data::usage(ui, usage, form == Form::Wide)
+            })
+        }
+        Wanted::Save(file) => {
+            let saved = snapshot::save(
+                &open(cli, ui).await?,
+                Path::new(file),
+                cli.operation.from.as_deref(),
+                &consent,
+                ui,
+            )
+            .await;
+            print(
+                ui,
+                form,
+                "EtcdSnapshot",
+                saved.map(|saved| SnapshotFile::of(file, saved)),
+                |file| file.show(ui, "saved"),
+            )
+        }
+        Wanted::Verify(file) => {
+            let verified = snapshot::verify(Path::new(file), ui).map(|verified| SnapshotFile::of(file, Some(verified)));
+            print(ui, form, "EtcdSnapshot", verified, |file| file.show(ui, "verified"))
+        }
     }
+}
+
+async fn open(cli: &Cli, ui: &Ui) -> Result<Access> {
+    Access::open(&cli.options(ui)?, ui)
+        .await
+        .map_err(|error| cli.about_user(error))
+}
+
+async fn status(cli: &Cli, access: &Access) -> (Facts, Diagnosis) {
+    let (facts, diagnosis) = access.diagnose().await;
+    (facts, diagnosis.filtered(&cli.only, &cli.skip))
+}
+
+/// Programs get a document also after an error.
+fn print<T: Serialize>(ui: &Ui, form: Form, kind: &'static str, result: Result<T>, show: impl Fn(&T)) -> Result<Exit> {
+    match form.document() {
+        Some(format) => data::document(ui, format, kind, result.as_ref().ok(), result.as_ref().err())?,
+        None => result.iter().for_each(show),
+    }
+    result.map(|_| Exit::Done)
 }
 
 /// Reads the status and changes nothing.
 async fn what_if(cli: &Cli, ui: &Ui, words: &[String]) -> Result<Exit> {
-    let (facts, diagnosis) = Access::open(cli, ui).await?.diagnose(cli).await;
+    let (facts, diagnosis) = status(cli, &open(cli, ui).await?).await;
     // A prediction needs the state of the members.
-    if diagnosis.rows.is_empty() || diagnosis.verdict == Verdict::Unknown {
+    let working = diagnosis
+        .rows
+        .iter()
+        .filter(|row| row.votes && row.state.works())
+        .count();
+    if diagnosis.rows.is_empty()
+        || (diagnosis.verdict == Verdict::Unknown && (cli.all_pairs || working < diagnosis.margin.need))
+    {
         render::show(ui, cli.output.unwrap_or_default(), &facts, &diagnosis)?;
         return Ok(Exit::Failed);
     }
@@ -49,13 +126,7 @@ async fn what_if(cli: &Cli, ui: &Ui, words: &[String]) -> Result<Exit> {
         return render::whatif::pairs(ui, cli.output, &topology);
     }
     let planned = whatif::read(&mut topology, words)?;
-    render::whatif::steps(
-        ui,
-        cli.output,
-        &topology,
-        &topology.play(&planned),
-        &cli.same_access("kubectl etcd-status"),
-    )
+    render::whatif::steps(ui, cli.output, &topology, &topology.play(&planned), &own_command(&[]))
 }
 
 /// Repeats until a signal arrives or the reader of stdout is gone.
@@ -65,7 +136,7 @@ async fn watch(cli: &Cli, ui: &Ui, access: &Access, mut before: Diagnosis) -> Re
             return Ok(exit(&before));
         }
         tokio::time::sleep(cli.interval).await;
-        let (facts, now) = access.diagnose(cli).await;
+        let (facts, now) = status(cli, access).await;
         let changes = changes(&before, &now);
         if !changes.is_empty() {
             render::changes(ui, cli.output.unwrap_or_default(), &facts, &now, &changes)?;

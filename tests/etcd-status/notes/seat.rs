@@ -1,6 +1,10 @@
 //! The plugin and its operator, in the network of a cluster.
 
-use std::{env, process::Stdio, time::Duration};
+use std::{
+    env,
+    process::{Command, Stdio},
+    time::Duration,
+};
 
 use serde_json::Value;
 use tempfile::TempDir;
@@ -9,7 +13,7 @@ use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Ran, wait_for};
 use crate::kit::findings;
 
 /// The time limit of a run. The API server, the logins and the members each get the time of `--timeout`.
-const PATIENCE: Duration = Duration::from_secs(90);
+const PATIENCE: Duration = Duration::from_secs(300);
 /// The certificates of etcd on a node.
 pub const PKI: &str = "/etc/kubernetes/pki/etcd";
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
@@ -67,6 +71,13 @@ impl<'a> Seat<'a> {
 
     /// Runs the plugin, as root on all nodes.
     pub fn look(&self, args: &[&str]) -> Ran {
+        let ran = Ran::to_the_end(self.command(args), PATIENCE);
+        assert!(!self.has_secret(&ran.text()), "a key is printed");
+        ran
+    }
+
+    /// The same, not started yet.
+    pub fn command(&self, args: &[&str]) -> Command {
         let mut command = self.cluster.command(env!("CARGO_BIN_EXE_kubectl-etcd_status"));
         command.env_clear().env("XDG_STATE_HOME", self.folder.path());
         // Where ssh is.
@@ -79,9 +90,7 @@ impl<'a> Seat<'a> {
         command.arg("--ssh-option=StrictHostKeyChecking=accept-new");
         command.arg(format!("--ssh-option=UserKnownHostsFile={}", known_hosts.display()));
         command.args(args);
-        let ran = Ran::to_the_end(command, PATIENCE);
-        assert!(!self.has_secret(&ran.text()), "a key is printed");
-        ran
+        command
     }
 
     /// Looks again until the status is as wanted.

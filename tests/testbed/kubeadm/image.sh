@@ -11,7 +11,7 @@ store=$2
 # The documentation of kubeadm uses haproxy in front of several API servers. Here it runs outside of the hosts.
 packages=systemd,systemd-sysv,dbus,openssh-server,iptables,conntrack,socat,ethtool,iproute2,iputils-ping,kmod,procps
 packages+=,ipset,nftables,ca-certificates,haproxy
-programs=(kubeadm kubelet kubectl containerd containerd-shim-runc-v2 ctr runc etcd etcdctl kube-apiserver
+programs=(kubeadm kubelet kubectl containerd containerd-shim-runc-v2 ctr runc etcd etcdctl etcdutl kube-apiserver
 	kube-controller-manager kube-scheduler kube-proxy cni-bridge cni-host-local cni-loopback cni-portmap)
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
@@ -134,7 +134,7 @@ make_images() {
 		mkdir -p "$files/usr/local/bin"
 		case $name in
 		pause) gcc -static -Os -s -o "$files/pause" "$here/files/pause.c" ;;
-		etcd) cp -L "$bin/etcd" "$bin/etcdctl" "$files/usr/local/bin/" ;;
+		etcd) cp -L "$bin/etcd" "$bin/etcdctl" "$bin/etcdutl" "$files/usr/local/bin/" ;;
 		kube-proxy)
 			cp -L "$bin/kube-proxy" "$files/usr/local/bin/"
 			copy_with_libraries "$files" /usr/sbin/{xtables-nft-multi,nft,conntrack,ipset} \

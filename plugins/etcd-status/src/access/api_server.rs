@@ -10,17 +10,17 @@ use super::{FORWARDED_REQUEST, MAX_PODS, last_look};
 use crate::{
     decide::ROLE,
     facts::{AccessError, Facts, LastLook},
-    gather::{Collector, kubernetes},
+    gather::{Clients, Collector, kubernetes},
 };
 
 /// Reads the pods and the nodes, and queries all members.
-pub async fn facts(connection: &Connection, mut collector: Collector, clock: Instant) -> Facts {
+pub async fn facts(connection: &Connection, mut collector: Collector, clock: Instant) -> (Facts, Clients) {
     let began = Timestamp::now();
     let kubernetes = match kubernetes::read(connection).await {
         Ok(kubernetes) => kubernetes,
         Err(error) => {
             let last = last_look::load(&connection.server);
-            return Facts {
+            let facts = Facts {
                 began,
                 access_errors: vec![AccessError {
                     reason: reason(connection, &error),
@@ -28,6 +28,7 @@ pub async fn facts(connection: &Connection, mut collector: Collector, clock: Ins
                 }],
                 ..Facts::default()
             };
+            return (facts, Clients::new());
         }
     };
     last_look::save(&connection.server, &kubernetes, began);
@@ -44,14 +45,15 @@ pub async fn facts(connection: &Connection, mut collector: Collector, clock: Ins
         .iter()
         .take(MAX_PODS)
         .flat_map(|pod| collector.forwarded(&pods, pod));
-    let mut facts = collector.collect(targets.collect()).await;
-    let left = total.saturating_sub(clock.elapsed());
-    kubernetes::exec::fill(&pods, &kubernetes, &mut facts, left).await;
-    Facts {
-        began,
-        kubernetes: Some(kubernetes),
-        ..facts
-    }
+    let (mut facts, clients) = collector.collect(targets.collect()).await;
+    let left = if collector.for_operation {
+        total
+    } else {
+        total.saturating_sub(clock.elapsed())
+    };
+    kubernetes::exec::fill(&pods, &kubernetes, &mut facts, left, collector.for_operation).await;
+    (facts.began, facts.kubernetes) = (began, Some(kubernetes));
+    (facts, clients)
 }
 
 /// Why there is no list of pods.

@@ -8,7 +8,10 @@ use upkeep::{
 };
 use upkeep_etcd::without_user;
 
-use crate::{cli::Cli, facts::Credentials};
+use crate::{
+    facts::{Credentials, Layout},
+    options::Options,
+};
 
 /// The contents of `--cacert`, `--cert` and `--key`. They are read once, because a pipe has its content only once.
 pub struct Files {
@@ -22,17 +25,17 @@ impl Files {
     ///
     /// # Errors
     /// A file cannot be read, or one of a pair is missing.
-    pub fn read(cli: &Cli) -> Result<Self> {
+    pub fn read(options: &Options) -> Result<Self> {
         let content = |flag: &str, file: &Option<PathBuf>| given(file).map(|file| read(flag, file)).transpose();
-        match (given(&cli.cert), given(&cli.key)) {
+        match (given(&options.cert), given(&options.key)) {
             (Some(_), None) => return Err(Error::usage("--cert needs --key (or ETCDCTL_KEY)")),
             (None, Some(_)) => return Err(Error::usage("--key needs --cert (or ETCDCTL_CERT)")),
             _ => {}
         }
         Ok(Self {
-            cacert: content("--cacert", &cli.cacert)?,
-            cert: content("--cert", &cli.cert)?,
-            key: content("--key", &cli.key)?,
+            cacert: content("--cacert", &options.cacert)?,
+            cert: content("--cert", &options.cert)?,
+            key: content("--key", &options.key)?,
         })
     }
 
@@ -40,11 +43,11 @@ impl Files {
     ///
     /// # Errors
     /// Invalid certificates, or a key that does not match.
-    pub fn tls(&self, cli: &Cli) -> Result<Option<Tls>> {
+    pub fn tls(&self, options: &Options) -> Result<Option<Tls>> {
         let path = |file: &Option<PathBuf>| given(file).map_or_else(String::new, |file| file.display().to_string());
         let trust = match &self.cacert {
             Some(text) => {
-                let invalid = |why: String| Error::failed(format!("--cacert {}: {why}", path(&cli.cacert)));
+                let invalid = |why: String| Error::failed(format!("--cacert {}: {why}", path(&options.cacert)));
                 Trust::Roots(roots(text).map_err(invalid)?)
             }
             None => Trust::System,
@@ -54,8 +57,8 @@ impl Files {
         let identity = identity.map_err(|why| {
             Error::failed(why).hint(format!(
                 "--cert {} and --key {} must be a matching pair of PEM files without a password",
-                path(&cli.cert),
-                path(&cli.key)
+                path(&options.cert),
+                path(&options.key)
             ))
         })?;
         let is_given = self.cacert.is_some() || identity.is_some();
@@ -63,12 +66,31 @@ impl Files {
     }
 
     /// The certificates, whose dates are checked.
-    pub fn credentials(&self, cli: &Cli) -> Credentials {
+    pub fn credentials(&self, options: &Options) -> Credentials {
         let shown = |text: &Option<Vec<u8>>| text.as_ref().map_or_else(Vec::new, |text| Shown::all(text));
+        let paths: Vec<String> = options.cacert.iter().map(|file| file.display().to_string()).collect();
+        let layout = match Layout::of_paths(&paths) {
+            // RKE2 gives its CA the same name, but its members show their flags.
+            Layout::Unknown
+                if shown(&self.cacert)
+                    .iter()
+                    .any(|ca| ca.subject.contains("etcd-server-ca@")) =>
+            {
+                Layout::K3s
+            }
+            // The guide of kubeadm puts the CA of an external etcd there as well.
+            Layout::Kubeadm => Layout::Unknown,
+            layout => layout,
+        };
         Credentials {
+            layout,
             certificate: shown(&self.cert).into_iter().next(),
             authorities: shown(&self.cacert),
-            exports: if cli.is_direct() { exports(cli) } else { Vec::new() },
+            exports: if options.endpoints.is_empty() {
+                Vec::new()
+            } else {
+                exports(options)
+            },
         }
     }
 }
@@ -85,14 +107,22 @@ fn read(flag: &str, file: &Path) -> Result<Vec<u8>> {
 }
 
 /// The variables of etcdctl that have another value than the flags.
-fn exports(cli: &Cli) -> Vec<String> {
+fn exports(options: &Options) -> Vec<String> {
     let path = |file: &Option<PathBuf>| given(file).map_or_else(String::new, |file| file.display().to_string());
-    let urls: Vec<String> = cli.endpoints.iter().map(|url| without_user(url)).collect();
+    let urls: Vec<String> = options.endpoints.iter().map(|url| without_user(url)).collect();
     let all = [
         ("ETCDCTL_ENDPOINTS", urls.join(",")),
-        ("ETCDCTL_CACERT", path(&cli.cacert)),
-        ("ETCDCTL_CERT", path(&cli.cert)),
-        ("ETCDCTL_KEY", path(&cli.key)),
+        ("ETCDCTL_CACERT", path(&options.cacert)),
+        ("ETCDCTL_CERT", path(&options.cert)),
+        ("ETCDCTL_KEY", path(&options.key)),
+        (
+            "ETCDCTL_USER",
+            options
+                .login
+                .as_ref()
+                .filter(|_| std::env::var_os("ETCDCTL_USER").is_none())
+                .map_or_else(String::new, |login| login.user.clone()),
+        ),
     ];
     let is_missing = |(name, value): &(&str, String)| {
         !value.is_empty() && std::env::var(name).map_or(true, |known| without_user(&known) != *value)

@@ -3,28 +3,40 @@
 mod api_server;
 mod files;
 mod last_look;
+mod link;
 mod ssh;
 
 use std::{
+    cell::RefCell,
     collections::BTreeSet,
     time::{Duration, Instant},
 };
 
+use kube::Api;
 use upkeep::{
     Error, Result,
-    client::{Agent, Connection, Options, connect_with},
+    client::{Agent, Connection, connect_with},
     tls::{Tls, Trust},
     ui::Ui,
 };
-use upkeep_etcd::client::Handshakes;
+use upkeep_etcd::client::{Client, Handshakes, Login};
 
 use self::{files::Files, ssh::Nodes};
 use crate::{
-    cli::Cli,
-    decide::{Diagnosis, decide, remove_forged},
+    decide::{Diagnosis, decide, remove_forged, reveal_alarms},
     facts::{Credentials, Facts, Via},
-    gather::{Collector, Endpoint, Limits, MAX_ENDPOINTS, parse},
+    gather::{
+        Clients, Collector, Endpoint, Limits, MAX_ENDPOINTS,
+        kubernetes::{self, NAMESPACE},
+        parse,
+    },
+    options::{Options, names_a_cluster},
 };
+
+pub use self::link::{Link, Look};
+
+/// Where etcdctl connects to without `--endpoints`.
+const LOCAL: &str = "https://127.0.0.1:2379";
 
 /// The time limit of one request, in percent of `--timeout`: 1.5 s of 5 s.
 const REQUEST: u32 = 30;
@@ -48,7 +60,7 @@ pub struct Access {
 }
 
 enum Source {
-    Endpoints(Vec<Endpoint>),
+    Endpoints(RefCell<BTreeSet<Endpoint>>),
     Kubernetes(Box<Connection>),
     Ssh(Box<Nodes>),
 }
@@ -58,93 +70,173 @@ impl Access {
     ///
     /// # Errors
     /// Invalid flags, certificates or kubeconfig. There is no `ssh`.
-    pub async fn open(cli: &Cli, ui: &Ui) -> Result<Self> {
-        let files = Files::read(cli)?;
-        let tls = files.tls(cli)?;
+    pub async fn open(options: &Options, ui: &Ui) -> Result<Self> {
+        let files = Files::read(options)?;
+        let tls = files.tls(options)?;
         let limits = Limits {
-            total: cli.timeout + cli.window.unwrap_or_default(),
-            request: cli.timeout * REQUEST / 100,
-            window: cli.window.unwrap_or(WINDOW),
-            always_window: cli.window.is_some(),
+            total: options.timeout + options.window.unwrap_or_default(),
+            request: options.timeout * REQUEST / 100,
+            window: options.window.unwrap_or(WINDOW),
+            always_window: options.window.is_some(),
         };
         let mut handshakes = tls.as_ref().map(Handshakes::new).transpose()?;
-        let source = if cli.uses_ssh() {
-            Source::Ssh(Box::new(Nodes::open(cli, ui).await?))
-        } else if !cli.is_direct() {
-            Source::Kubernetes(Box::new(connect(cli, ui).await?))
+        let mut options = options.clone();
+        let mut connection: Option<Connection> = None;
+        if options.ssh.is_none() && options.endpoints.is_empty() {
+            let connected = connect(&options, ui).await;
+            match is_on_a_member(&options, handshakes.as_ref(), connected.as_ref().ok()).await {
+                true => options.endpoints.push(LOCAL.to_owned()),
+                false => connection = Some(connected?),
+            }
+        }
+        let source = if let Some(ssh) = &options.ssh {
+            Source::Ssh(Box::new(Nodes::open(&options, ssh, ui).await?))
+        } else if let Some(connection) = connection {
+            Source::Kubernetes(Box::new(connection))
         } else {
-            let endpoints = endpoints(cli, tls.is_some())?;
+            let endpoints = endpoints(&options, tls.is_some())?;
             if handshakes.is_none() && endpoints.iter().any(|endpoint| endpoint.tls) {
                 handshakes = Some(Handshakes::new(&Tls {
                     trust: Trust::System,
                     identity: None,
                 })?);
             }
-            Source::Endpoints(endpoints)
+            Source::Endpoints(RefCell::new(endpoints))
         };
         let collector = Collector {
             handshakes,
             limits,
             through: None,
+            login: options.login.clone(),
+            for_operation: false,
         };
         Ok(Self {
             collector,
             source,
-            credentials: files.credentials(cli),
+            credentials: files.credentials(&options),
         })
     }
 
     /// Queries all members and runs the checks.
-    pub async fn diagnose(&self, cli: &Cli) -> (Facts, Diagnosis) {
-        let mut facts = match &self.source {
+    pub async fn diagnose(&self) -> (Facts, Diagnosis) {
+        let (facts, _) = self.facts(self.collector.clone()).await;
+        let diagnosis = decide(&facts);
+        (facts, diagnosis)
+    }
+
+    /// The same for an operation, with the ways to members and nodes.
+    pub(crate) async fn look(&self) -> Look {
+        let (facts, clients) = self
+            .facts(Collector {
+                for_operation: true,
+                ..self.collector.clone()
+            })
+            .await;
+        let mut look = Look::new(facts, clients);
+        match &self.source {
+            Source::Kubernetes(connection) => look.add_pods(&Api::namespaced(connection.client.clone(), NAMESPACE)),
+            Source::Ssh(nodes) => look.add_hosts(&nodes.hosts),
+            // The operation can remove the only member of `--endpoints`.
+            Source::Endpoints(endpoints) => {
+                let rows = look
+                    .diagnosis
+                    .rows
+                    .iter()
+                    .filter(|row| look.links.contains_key(&row.member.id));
+                endpoints
+                    .borrow_mut()
+                    .extend(rows.filter_map(|row| parse(row.member.client_urls.first()?, true).ok()));
+            }
+        }
+        look
+    }
+
+    /// Queries a removed member no longer: a request for its status can crash it, or hang.
+    pub(crate) fn forget(&self, address: &str) {
+        if let Source::Endpoints(endpoints) = &self.source {
+            endpoints.borrow_mut().retain(|endpoint| endpoint.address() != address);
+        }
+    }
+
+    async fn facts(&self, collector: Collector) -> (Facts, Clients) {
+        let (mut facts, clients) = match &self.source {
             Source::Endpoints(endpoints) => {
                 let targets = endpoints
+                    .borrow()
                     .iter()
-                    .map(|endpoint| self.collector.direct(endpoint, Via::Flag));
-                self.collector.collect(targets.collect()).await
+                    .map(|endpoint| collector.direct(endpoint, Via::Flag))
+                    .collect();
+                collector.collect(targets).await
             }
-            Source::Kubernetes(connection) => {
-                api_server::facts(connection, self.collector.clone(), Instant::now()).await
-            }
-            Source::Ssh(nodes) => nodes.facts(self.collector.clone()).await,
+            Source::Kubernetes(connection) => api_server::facts(connection, collector, Instant::now()).await,
+            Source::Ssh(nodes) => nodes.facts(collector).await,
         };
         facts.credentials = self.credentials.clone();
         remove_forged(&mut facts);
-        let diagnosis = decide(&facts).filtered(&cli.only, &cli.skip);
-        (facts, diagnosis)
+        reveal_alarms(&mut facts);
+        (facts, clients)
     }
+}
+
+/// Whether certificates without `--endpoints` mean the member on this machine, as for etcdctl: no API server leads to
+/// etcd, and that member has a certificate of the given CA.
+async fn is_on_a_member(options: &Options, handshakes: Option<&Handshakes>, connection: Option<&Connection>) -> bool {
+    let (Some(handshakes), Ok(local), false) = (handshakes, parse(LOCAL, true), names_a_cluster(&options.kube)) else {
+        return false;
+    };
+    if let Some(connection) = connection
+        && kubernetes::read(connection)
+            .await
+            .is_ok_and(|found| !found.pods.is_empty())
+    {
+        return false;
+    }
+    Client::new(local.route(), Some(handshakes.clone()), options.timeout * REQUEST / 100)
+        .connect()
+        .await
+        .is_ok()
 }
 
 /// Prepares the connection to the API server.
 ///
 /// # Errors
 /// Invalid flags or kubeconfig.
-pub async fn connect(cli: &Cli, ui: &Ui) -> Result<Connection> {
-    let options = Options {
-        limits: request_limits(cli),
+pub async fn connect(options: &Options, ui: &Ui) -> Result<Connection> {
+    let client = upkeep::client::Options {
+        limits: request_limits(options),
         interactive: true,
     };
-    connect_with(&cli.kube, &AGENT, ui, options).await
+    connect_with(&options.kube, &AGENT, ui, client).await
 }
 
 /// Requests to the API server end with `--timeout`, unless `--request-timeout` is set.
-fn request_limits(cli: &Cli) -> upkeep::client::Limits {
-    let limits = upkeep::client::Limits::from_args(&cli.kube);
-    match cli.kube.request_timeout {
+fn request_limits(options: &Options) -> upkeep::client::Limits {
+    let limits = upkeep::client::Limits::from_args(&options.kube);
+    match options.kube.request_timeout {
         Some(_) => limits,
         None => upkeep::client::Limits {
-            request: Some(cli.timeout),
+            request: Some(options.timeout),
             ..limits
         },
     }
 }
 
-fn endpoints(cli: &Cli, tls: bool) -> Result<Vec<Endpoint>> {
-    if cli.endpoints.len() > MAX_ENDPOINTS {
+fn endpoints(options: &Options, tls: bool) -> Result<BTreeSet<Endpoint>> {
+    if options.endpoints.len() > MAX_ENDPOINTS {
         return Err(Error::usage(format!("--endpoints takes at most {MAX_ENDPOINTS} endpoints")).hint("one is enough"));
     }
-    let once: BTreeSet<Endpoint> = { cli.endpoints.iter() }
+    let once: BTreeSet<Endpoint> = { options.endpoints.iter() }
         .map(|text| parse(text, tls))
         .collect::<Result<_>>()?;
-    Ok(once.into_iter().collect())
+    if options.login.is_some()
+        && let Some(plain) = once
+            .iter()
+            .find(|endpoint| !endpoint.tls && !Login::stays_local(&endpoint.host))
+    {
+        return Err(
+            Error::usage(format!("cannot send a password to {} without TLS", plain.address()))
+                .hint("use https://, or run the command on that machine with --endpoints=http://127.0.0.1:2379"),
+        );
+    }
+    Ok(once)
 }

@@ -1,6 +1,7 @@
 //! The way by SSH: also while the API server is down, and for checks that need files of nodes.
 
 use std::{
+    cell::RefCell,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
     time::Duration,
@@ -9,22 +10,28 @@ use std::{
 use futures::future::join_all;
 use jiff::Timestamp;
 use kube::Api;
-use upkeep::{client::Connection, ssh::Hosts, ui::Ui};
+use upkeep::{
+    client::Connection,
+    ssh::{Hosts, SshArgs},
+    ui::Ui,
+};
 
 use super::{FORWARDED_REQUEST, MAX_PODS, api_server, connect, last_look};
 use crate::{
-    cli::Cli,
     facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Pod},
     gather::{
-        Collector, NO_CERTIFICATE, Target, kubernetes,
+        Clients, Collector, NO_CERTIFICATE, Target, kubernetes,
         machines::{Reached, look},
         parse,
     },
+    options::Options,
 };
 
 /// The control plane nodes.
 pub struct Nodes {
-    hosts: Hosts,
+    pub hosts: Hosts,
+    /// The nodes that this run has seen. An operation can stop the API server.
+    seen: RefCell<BTreeMap<String, String>>,
     /// `--ssh-host`: names and addresses.
     named: BTreeMap<String, String>,
     /// The API server, or why the kubeconfig does not lead to it.
@@ -38,27 +45,29 @@ impl Nodes {
     ///
     /// # Errors
     /// There is no `ssh`, or no kubeconfig and no `--ssh-host`.
-    pub async fn open(cli: &Cli, ui: &Ui) -> upkeep::Result<Self> {
-        let connection = match connect(cli, ui).await {
-            Err(error) if cli.ssh.ssh_hosts.is_empty() => return Err(error),
+    pub async fn open(options: &Options, ssh: &SshArgs, ui: &Ui) -> upkeep::Result<Self> {
+        let connection = match connect(options, ui).await {
+            Err(error) if ssh.ssh_hosts.is_empty() => return Err(error),
             connection => connection.map_err(|error| error.to_string()),
         };
         Ok(Self {
-            hosts: Hosts::new(&cli.ssh, ui)?,
-            named: cli.ssh.ssh_hosts.iter().cloned().collect(),
+            hosts: Hosts::new(ssh, ui)?,
+            named: ssh.ssh_hosts.iter().cloned().collect(),
             connection,
-            limit: cli.timeout,
+            limit: options.timeout,
+            seen: RefCell::default(),
         })
     }
 
     /// Reads the nodes, and queries all members through them.
-    pub async fn facts(&self, mut collector: Collector) -> Facts {
+    pub async fn facts(&self, mut collector: Collector) -> (Facts, Clients) {
         let began = Timestamp::now();
         let (kubernetes, mut nodes) = futures::join!(self.kubernetes(began), self.look(&self.named));
         let mut facts = Facts::default();
         let mut others = match kubernetes {
             Ok(kubernetes) => {
                 let nodes = kubernetes.nodes_of_members();
+                self.seen.replace(nodes.clone());
                 facts.kubernetes = Some(kubernetes);
                 nodes
             }
@@ -79,13 +88,18 @@ impl Nodes {
         collector.through = nodes.iter().find(|node| node.can_forward()).cloned();
         let mut targets: Vec<Target> = nodes.iter().flat_map(|node| node.targets(&collector)).collect();
         targets.extend(self.pods_elsewhere(&collector, facts.kubernetes.as_ref(), &nodes));
-        let mut members = collector.collect(targets).await;
+        let (mut members, clients) = collector.collect(targets).await;
+        for node in nodes.iter().filter(|node| node.can_forward()) {
+            if members.samples.iter().all(|sample| sample.local_list().is_none()) {
+                node.add_list(&mut members.samples, collector.limits.request).await;
+            }
+        }
         // Root can read the certificates on the nodes.
         let is_user = |node: &Arc<Reached>| node.machine.local.as_ref().is_ok_and(|local| !local.is_root);
         if members.hash_error.as_deref() == Some(NO_CERTIFICATE) && nodes.iter().any(is_user) {
             members.hash_error = Some("it needs --sudo, or --ssh-user=root".to_owned());
         }
-        Facts {
+        let facts = Facts {
             began,
             kubernetes: facts.kubernetes,
             machines: nodes.iter().map(|node| node.machine.clone()).collect(),
@@ -93,7 +107,8 @@ impl Nodes {
             last_look: facts.last_look,
             access_errors: facts.access_errors,
             ..members
-        }
+        };
+        (facts, clients)
     }
 
     async fn kubernetes(&self, now: Timestamp) -> Result<Kubernetes, String> {
@@ -122,8 +137,9 @@ impl Nodes {
     /// The nodes to connect to, and how to name others: those of `--ssh-host` alone, else those of the last look, else
     /// the host of the API server.
     fn without_api_server(&self, last: Option<&LastLook>, now: Timestamp) -> (BTreeMap<String, String>, String) {
-        if !self.named.is_empty() {
-            return (BTreeMap::new(), String::new());
+        let seen = self.seen.borrow().clone();
+        if !self.named.is_empty() || !seen.is_empty() {
+            return (seen, String::new());
         }
         if let Some(last) = last {
             let hint = format!(

@@ -12,7 +12,12 @@ pub fn words(current: &OsStr) -> Vec<CompletionCandidate> {
     let text = current.to_string_lossy();
     let before: Vec<&str> = words_before().iter().map(String::as_str).collect();
     match before.as_slice() {
-        [] => matching(["explain", "hosts", "what-if"].map(str::to_owned), &text),
+        [] => matching(super::commands().map(str::to_owned), &text),
+        ["snapshot"] => matching(["save", "verify"].map(str::to_owned), &text),
+        ["move-leader" | "remove" | "promote" | "update" | "replace" | "defrag"] => {
+            matching(from_cluster(kubernetes::member_names), &text)
+        }
+        ["add"] | ["replace", _] => nodes(current),
         ["explain"] => checks(current),
         ["hosts", ..] => nodes(current),
         ["what-if"] => matching(VERBS.into_iter().chain(["sizes"]).map(str::to_owned), &text),

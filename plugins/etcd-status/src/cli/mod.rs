@@ -1,6 +1,8 @@
 //! The command line.
 
 mod complete;
+pub mod etcdctl;
+mod operation;
 
 use std::{path::PathBuf, time::Duration};
 
@@ -11,18 +13,34 @@ use clap::{
 use clap_complete::engine::ArgValueCompleter;
 use upkeep::{
     Error, Result,
-    args::{KubeArgs, parse_duration},
+    args::{KubeArgs, Secret, meant, parse_duration},
     output::Format,
     ssh::SshArgs,
-    ui::{command, given_flags},
+    ui::{Ui, given_flags, rerun},
 };
+use upkeep_etcd::client::Login;
 
-use crate::{catalogue, render::Form};
+use self::operation::{COMMANDS, OperationArgs};
+use crate::{
+    catalogue,
+    options::{Options, names_a_cluster},
+    plan::Operation,
+    render::Form,
+};
 
 const EXAMPLES: &str = "\
 Examples:
   # Show the health of etcd: a kubeconfig is enough
   kubectl etcd-status
+
+  # Repair etcd with the least force; first only show the steps
+  kubectl etcd-status recover --ssh --sudo --dry-run=client
+
+  # Replace a member in the safe order
+  kubectl etcd-status replace cp3 cp4 https://10.0.0.4:2380
+
+  # Save a snapshot, also without a quorum
+  kubectl etcd-status snapshot save etcd.db --ssh --sudo
 
   # Explain a check or a verdict, or list all checks
   kubectl etcd-status explain Q7
@@ -65,15 +83,20 @@ Examples:
   # Changes: kill, freeze, start, restart, remove, promote NAME...;
   # add [NAME] [learner] [PEER-URL]; zone ZONE; upgrade [VERSION]
 
+Access for operations:
+  A kubeconfig with pods/exec in kube-system, --ssh --sudo, or certificates.
+  snapshot save needs SSH or certificates. Repairs on nodes need SSH.
+
 Exit codes:
   0 healthy   1 the verdict is not OK, a finding has level WARN or CRIT, or there is no access; what-if: etcd refuses,
   or writes stop; hosts: a node or a tool is missing
-  2 usage   130 interrupted   143 terminated";
+  2 usage   3 refused   4 problems remain   5 --wait expired
+  130 interrupted   143 terminated";
 
-/// Show the health of etcd, and what the next failure would do.
+/// Show the health of etcd, and change or recover it safely.
 ///
-/// Every member has a row, also if it is down, does not respond, never started or has an invalid certificate. The command changes
-/// nothing and needs no quorum.
+/// Every member has a row, also if it is down, does not respond, never started or has an invalid certificate. The status changes
+/// nothing and needs no quorum. Operations show their steps, ask, and verify the result.
 #[derive(Parser, Debug)]
 #[command(
     name = "kubectl-etcd_status",
@@ -84,7 +107,15 @@ Exit codes:
     mut_args = upkeep::args::switch,
     override_usage = "kubectl etcd-status [flags]\n       kubectl etcd-status explain [CHECK]\n       \
                       kubectl etcd-status hosts [NODE...] [flags]\n       \
-                      kubectl etcd-status what-if CHANGE... [flags]"
+                      kubectl etcd-status what-if CHANGE... [flags]\n       \
+                      kubectl etcd-status recover [--from=MEMBER|FILE]\n       \
+                      kubectl etcd-status move-leader|defrag [MEMBER]\n       \
+                      kubectl etcd-status remove|promote MEMBER\n       \
+                      kubectl etcd-status add NAME [PEER-URL]\n       \
+                      kubectl etcd-status update MEMBER PEER-URL\n       \
+                      kubectl etcd-status replace OLD NEW [PEER-URL]\n       \
+                      kubectl etcd-status snapshot save|verify FILE\n       \
+                      kubectl etcd-status usage"
 )]
 pub struct Cli {
     /// Nothing for the status; "explain"; "explain CHECK"; "hosts NODE..."; "what-if CHANGE..."
@@ -113,6 +144,20 @@ pub struct Cli {
     #[arg(long, value_name = "FILE", env = "ETCDCTL_KEY", hide_env_values = true, value_parser = file(), value_hint = ValueHint::FilePath)]
     pub key: Option<PathBuf>,
 
+    /// Log in to etcd as this user. With --endpoints, --user means the same
+    #[arg(
+        long,
+        value_name = "NAME[:PASSWORD]",
+        env = "ETCDCTL_USER",
+        hide_env_values = true,
+        hide_short_help = true
+    )]
+    pub etcd_user: Option<Secret>,
+
+    /// The password of that user. Without it, the command asks
+    #[arg(long, env = "ETCDCTL_PASSWORD", hide_env_values = true, hide_short_help = true)]
+    pub password: Option<Secret>,
+
     /// Run only these checks. Verdict and members are always shown
     #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = check(), add = ArgValueCompleter::new(complete::checks))]
     pub only: Vec<String>,
@@ -125,8 +170,8 @@ pub struct Cli {
     #[arg(long)]
     pub all_pairs: bool,
 
-    /// Time limit for all requests. With less than 3s, a member that hangs is shown as down
-    #[arg(long, value_name = "DURATION", default_value = "5s", value_parser = second())]
+    /// Time limit for all requests. With less than 3s, the state of a member that hangs is unknown
+    #[arg(long, aliases = ["command-timeout", "dial-timeout"], value_name = "DURATION", default_value = "5s", value_parser = second())]
     pub timeout: Duration,
 
     /// Repeat until interrupted, and show only changes
@@ -144,6 +189,10 @@ pub struct Cli {
     /// Output format
     #[arg(long, short = 'o', value_name = "wide|json|yaml|prom", value_parser = forms())]
     pub output: Option<Form>,
+
+    /// The flags of operations.
+    #[command(flatten)]
+    pub operation: OperationArgs,
 
     /// The flags of every kubectl command.
     #[command(flatten)]
@@ -171,6 +220,14 @@ pub enum Wanted<'a> {
     WhatIf(&'a [String]),
     /// How many members can be lost, by how many there are.
     Sizes,
+    /// A change.
+    Operation(Operation),
+    /// Which resources fill the database.
+    Usage,
+    /// Saves a snapshot in this file.
+    Save(&'a str),
+    /// Verifies this snapshot.
+    Verify(&'a str),
 }
 
 impl Cli {
@@ -179,22 +236,74 @@ impl Cli {
         self.by_ssh || self.ssh != SshArgs::default()
     }
 
-    /// A command of this plugin that reaches etcd and its nodes in the same way.
-    pub fn same_access(&self, words: &str) -> String {
-        let mut flags = given_flags(&["endpoints", "cacert", "cert", "key", "ssh"]);
-        flags.extend(self.ssh.flags(|_| true));
-        command(words, flags.iter().map(String::as_str))
+    /// How to reach etcd. Asks for a missing password.
+    ///
+    /// # Errors
+    /// A password without a user.
+    pub fn options(&self, ui: &Ui) -> Result<Options> {
+        Ok(Options {
+            kube: self.kube.clone(),
+            ssh: self.uses_ssh().then(|| self.ssh.clone()),
+            endpoints: if self.is_direct() {
+                self.endpoints.clone()
+            } else {
+                Vec::new()
+            },
+            cacert: self.cacert.clone(),
+            cert: self.cert.clone(),
+            key: self.key.clone(),
+            login: self.login(ui)?,
+            timeout: self.timeout,
+            window: self.window,
+        })
+    }
+
+    fn login(&self, ui: &Ui) -> Result<Option<Login>> {
+        let Some(Secret(text)) = self.etcd_user.as_ref().filter(|user| !user.0.is_empty()) else {
+            return match given_flags(&["password"]).is_empty() {
+                true => Ok(None),
+                false => Err(Error::usage("--password needs a user").hint("add --etcd-user=NAME")),
+            };
+        };
+        let (user, password) = match (&self.password, text.split_once(':')) {
+            (Some(password), _) => (text.as_str(), Some(password.0.clone())),
+            (None, Some((user, password))) => (user, Some(password.to_owned())),
+            (None, None) => {
+                let typed = ui.ask_secret(&format!("Password of the etcd user {text}:"));
+                (
+                    text.as_str(),
+                    typed.map(|line| line.trim_end_matches(['\r', '\n']).to_owned()),
+                )
+            }
+        };
+        if password.is_none() {
+            ui.warning("the etcd user is ignored, because it has no password: set ETCDCTL_PASSWORD");
+        }
+        Ok(password.map(|password| Login {
+            user: user.to_owned(),
+            password: Secret(password),
+        }))
+    }
+
+    /// The error if the kubeconfig lacks a `--user` in the form of etcdctl. The usual one would show the password.
+    pub fn about_user(&self, error: Error) -> Error {
+        let user = self
+            .kube
+            .user
+            .as_deref()
+            .filter(|user| error.to_string().contains(user));
+        let Some((name, _)) = user.and_then(|user| user.split_once(':')) else {
+            return error;
+        };
+        let command = rerun(["--user=", &format!("--etcd-user={name}")]).replace(" --user=", "");
+        Error::new(error.exit(), "the kubeconfig does not have the user of --user")
+            .hint(format!("for a user of etcd, run '{command}'"))
     }
 
     /// Whether to query endpoints instead of the API server. Flags that name a cluster are stronger than
     /// `ETCDCTL_ENDPOINTS`, which can be of another one.
     pub fn is_direct(&self) -> bool {
-        let kube = &self.kube;
-        let names_a_cluster = self.uses_ssh()
-            || kube.kubeconfig.is_some()
-            || [&kube.context, &kube.cluster, &kube.server]
-                .into_iter()
-                .any(Option::is_some);
+        let names_a_cluster = self.uses_ssh() || names_a_cluster(&self.kube);
         let from_environment = std::env::var("ETCDCTL_ENDPOINTS").is_ok_and(|urls| urls == self.endpoints.join(","));
         let has_endpoints = self.endpoints.iter().any(|url| !url.is_empty());
         has_endpoints && !(names_a_cluster && from_environment)
@@ -215,7 +324,16 @@ impl Cli {
         if self.uses_ssh() && is_offline {
             return Err(Error::usage("this command does not connect to nodes: remove the SSH options").hint(hint));
         }
-        match self.words.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
+        let words: Vec<&str> = self.words.iter().map(String::as_str).collect();
+        match self.operation.wanted(&words)?.filter(|_| !self.all_pairs) {
+            Some(Wanted::Status) => return Ok(Wanted::Status),
+            Some(_) if self.output == Some(Form::Prom) => {
+                return Err(Error::usage("-o prom is only for the status").hint("use -o json"));
+            }
+            Some(wanted) if !self.watch => return Ok(wanted),
+            _ => {}
+        }
+        match words.as_slice() {
             [first, ..] if self.all_pairs && *first != "what-if" => {
                 Err(Error::usage("--all-pairs belongs to what-if").hint(hint))
             }
@@ -234,9 +352,20 @@ impl Cli {
             }
             ["what-if", "sizes"] => Ok(Wanted::Sizes),
             ["what-if", ..] => Ok(Wanted::WhatIf(&self.words[1..])),
-            [word, ..] => Err(Error::usage(format!("unknown command {word:?}")).hint(hint)),
+            [word, ..] => {
+                let meant = meant(word, commands()).map(|meant| format!("did you mean {meant}?"));
+                Err(Error::usage(format!("unknown command {word:?}"))
+                    .hint(meant.unwrap_or_default())
+                    .hint(hint))
+            }
         }
     }
+}
+
+fn commands() -> impl Iterator<Item = &'static str> {
+    ["explain", "hosts", "what-if"]
+        .into_iter()
+        .chain(COMMANDS.iter().map(|(name, ..)| *name))
 }
 
 /// A file. An empty variable is the same as none, as for etcdctl.

@@ -21,6 +21,8 @@ pub struct Cluster {
     pub reported_by: BTreeSet<Id>,
     /// Leaders that healthy members follow.
     pub leaders: BTreeSet<Leader>,
+    /// The highest revision.
+    pub revision: Option<i64>,
     /// The latest term.
     pub term: u64,
 }
@@ -73,6 +75,7 @@ impl Cluster {
         self.id = self.id.or(other.id);
         self.reported_by.extend(other.reported_by);
         self.leaders.extend(other.leaders);
+        self.revision = self.revision.max(other.revision);
         self.term = self.term.max(other.term);
     }
 
@@ -114,6 +117,7 @@ fn from_status(sample: &Sample) -> Option<Cluster> {
     let members = quorum_list.or(sample.local_list())?.clone();
     let leader = status.leader.filter(|_| sample.is_healthy());
     Some(Cluster {
+        revision: sample.revision(),
         id: Some(status.cluster),
         members,
         source: if quorum_list.is_some() {
@@ -135,6 +139,7 @@ fn from_metrics(sample: &Sample, names: &Names<'_>) -> Option<Cluster> {
     let ids = || std::iter::once(id).chain(metrics.known());
     let list = sample.local_list();
     Some(Cluster {
+        revision: sample.revision(),
         id: None,
         members: list
             .cloned()

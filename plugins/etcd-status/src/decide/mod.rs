@@ -1,9 +1,12 @@
 //! What the facts mean. Pure.
 
+pub mod advice;
 mod changes;
 mod checks;
 mod clusters;
 mod forged;
+mod next;
+mod unchecked;
 use upkeep::finding;
 pub mod hosts;
 mod names;
@@ -18,8 +21,10 @@ pub use self::{
     checks::ROLE,
     finding::{Finding, Level},
     forged::remove_forged,
+    next::own_command,
     pod::etcdctl,
-    rows::{OtherEndpoint, Row, State, is_loopback},
+    rows::{Alarms, OtherEndpoint, Row, State, host, is_disputed, is_loopback, is_plain, reveal_alarms},
+    unchecked::Unchecked,
     verdict::Verdict,
 };
 use crate::facts::Facts;
@@ -40,6 +45,10 @@ pub struct Diagnosis {
     pub other_endpoints: Vec<OtherEndpoint>,
     /// The worst first.
     pub findings: Vec<Finding>,
+    /// All alarms, also those of removed members.
+    pub alarms: Alarms,
+    /// What could not be read.
+    pub unchecked: Vec<Unchecked>,
 }
 
 impl Diagnosis {
@@ -56,6 +65,9 @@ impl Diagnosis {
         }
         if self.verdict == Verdict::Unknown {
             let answering = self.rows.iter().filter(|row| row.state.works()).count();
+            if answering == 0 {
+                return format!("the state of all {} voters is unknown", margin.voters);
+            }
             return format!(
                 "etcd has a quorum, but only {answering} of {} voters could be queried",
                 margin.voters
@@ -95,6 +107,8 @@ pub fn decide(facts: &Facts) -> Diagnosis {
     Diagnosis {
         verdict,
         margin: rows.margin(),
+        unchecked: unchecked::all(facts, &rows.members),
+        alarms: rows.alarms,
         cluster: clusters.first().and_then(|cluster| cluster.id),
         rows: rows.members,
         other_endpoints: rows.other_endpoints,

@@ -3,7 +3,7 @@
 use upkeep::ui::{command, quoted};
 
 use super::rows::{Row, State, is_plain};
-use crate::facts::{Facts, Machine, Pod};
+use crate::facts::{Facts, Layout, Machine, Pod};
 
 /// Where etcdctl runs.
 #[derive(Clone, Copy)]
@@ -33,6 +33,9 @@ pub fn etcdctl(facts: &Facts, rows: &[Row]) -> Option<String> {
 }
 
 fn place(facts: &Facts, pod: &Pod) -> Place {
+    if matches!(pod.layout, Layout::K3s | Layout::Systemd) {
+        return Place::Node;
+    }
     if facts.kubernetes.is_some() {
         return Place::Pod;
     }
@@ -57,6 +60,10 @@ fn alias(pod: &Pod, place: Place) -> Option<String> {
         Place::Pod => {
             let exec = command("kubectl exec", ["-n", "kube-system", &pod.name, "--"]);
             format!("alias etcdctl={}", quoted(&format!("{exec} {etcdctl}")))
+        }
+        Place::Container if pod.layout == Layout::Rke2 => {
+            let crictl = "/var/lib/rancher/rke2/bin/crictl --config=/var/lib/rancher/rke2/agent/etc/crictl.yaml";
+            format!("alias etcdctl='{crictl} exec $({crictl} ps -q --name etcd) {etcdctl}'    {here}")
         }
         Place::Container => format!("alias etcdctl='crictl exec $(crictl ps -q --name etcd) {etcdctl}'    {here}"),
         Place::Node => format!("alias etcdctl='{etcdctl}'    {here}"),

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-use super::{clusters::Cluster, rows::Rows};
+use super::{Row, clusters::Cluster, rows::Rows};
 use crate::facts::Facts;
 
 /// The health of the whole cluster, the worst first.
@@ -64,18 +64,20 @@ pub fn verdict(facts: &Facts, clusters: &[Cluster], rows: &Rows) -> Verdict {
         return Verdict::Lost;
     }
     let margin = rows.margin();
+    if margin.has_quorum() && !rows.alarms.is_empty() {
+        return Verdict::ReadOnly;
+    }
     if rows.members.is_empty() || rows.is_partial() {
         return Verdict::Unknown;
     }
     if !margin.has_quorum() {
-        let answered = facts.samples.iter().any(|sample| sample.answers());
+        let answered = facts.samples.iter().any(|sample| sample.answers()) && !rows.voters().all(Row::is_unseen);
         return if answered { Verdict::Lost } else { Verdict::Unknown };
     }
-    if rows.members.iter().any(|row| !row.alarms.is_empty()) {
-        return Verdict::ReadOnly;
-    }
+
     match (margin.voters, margin.can_lose()) {
         (0 | 1, _) => Verdict::Ok,
+        (_, 0) if rows.voters().any(Row::is_unseen) => Verdict::Unknown,
         (_, 0) => Verdict::AtRisk,
         _ => Verdict::Ok,
     }

@@ -12,4 +12,6 @@ pub struct Credentials {
     /// The variables that etcdctl needs for the same access, as far as the environment lacks them:
     /// `ETCDCTL_CERT=client.crt`.
     pub exports: Vec<String>,
+    /// The installer that their paths or names show.
+    pub layout: super::Layout,
 }

@@ -7,6 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Sample;
 
+/// k3s and RKE2 run etcd on the nodes with this label.
+pub const ETCD_ROLE: &str = "node-role.kubernetes.io/etcd";
+
 /// Everything that is read through the API server.
 #[derive(Debug, Clone)]
 pub struct Kubernetes {
@@ -46,6 +49,10 @@ pub struct Pod {
     pub liveness: Option<String>,
     /// Restarts of its containers.
     pub restarts: i32,
+    /// The installer that has written it.
+    pub layout: super::Layout,
+    /// Its controller, if it is no static pod: `StatefulSet/etcd`.
+    pub owner: Option<String>,
 }
 
 /// A control plane node.
@@ -63,19 +70,33 @@ pub struct Node {
     pub os_image: String,
     /// The keys of its labels.
     pub labels: BTreeSet<String>,
+    /// The namespace and the name of its Machine in Cluster API.
+    pub machine: Option<(String, String)>,
 }
 
 impl Kubernetes {
-    /// The nodes that should run a member, with their addresses for SSH. None if etcd does not run in pods.
+    /// The nodes that should run a member, with their addresses for SSH. Without pods of etcd, these are the nodes that
+    /// have its label, or an address in `--etcd-servers`.
     ///
     /// A kubelet can create pods for its own node, so a pod alone does not make a worker one of them.
     pub fn nodes_of_members(&self) -> BTreeMap<String, String> {
-        if self.pods.is_empty() {
-            return BTreeMap::new();
-        }
+        let has_roles = self
+            .control_planes
+            .iter()
+            .flatten()
+            .any(|node| node.labels.contains(ETCD_ROLE));
+        let is_server = |address: &String| {
+            self.etcd_servers
+                .keys()
+                .any(|url| url.contains(&format!("//{address}:")))
+        };
+        let has_member = |node: &&Node| match has_roles {
+            true => node.labels.contains(ETCD_ROLE),
+            false => !self.pods.is_empty() || node.addresses.iter().any(is_server),
+        };
         let by_pod = self.pods.iter().filter(|pod| !self.is_worker(&pod.node));
         let by_pod = by_pod.map(|pod| (&pod.node, &pod.ip));
-        let nodes = self.control_planes.iter().flatten();
+        let nodes = self.control_planes.iter().flatten().filter(has_member);
         // The address of the node is better than that of its pod.
         let all = by_pod.chain(nodes.map(|node| (&node.name, &node.ssh)));
         all.filter_map(|(node, address)| Some((node.clone(), address.clone()?)))

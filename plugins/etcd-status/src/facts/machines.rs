@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use upkeep::{ssh::HostError, tls::Shown};
 
-use super::Pod;
+use super::{Layout, Pod, Restore};
 
 /// How many nodes SSH connects to, besides those of `--ssh-host`.
 pub const MAX_NODES: usize = 16;
@@ -52,6 +52,8 @@ pub struct Local {
     pub has_only_etcdctl: bool,
     /// The clock of the node minus that of this machine, in milliseconds: at least, and at most.
     pub clock: Option<(i64, i64)>,
+    /// A restore that has not finished.
+    pub restore: Option<Restore>,
 }
 
 /// A static pod manifest of etcd.
@@ -63,6 +65,8 @@ pub struct Manifest {
     pub modified: i64,
     /// The program and its flags.
     pub command: Vec<String>,
+    /// The data directory has another path on the node than in the container.
+    pub has_mapped_data: bool,
 }
 
 /// A folder, and the file system below it.
@@ -92,16 +96,38 @@ impl Manifest {
     }
 
     /// The order in [`Local::manifests`].
-    pub fn rank(&self) -> (bool, bool, i64) {
+    pub fn rank(&self) -> (bool, bool, bool, i64) {
         (
             self.folder() != MANIFESTS,
-            self.path.starts_with(BACKUPS),
+            !self.path.ends_with("/etcd.yaml"),
+            self.is_outdated(),
             self.modified.saturating_neg(),
         )
+    }
+
+    /// Whether kubeadm has replaced it in an upgrade.
+    pub fn is_outdated(&self) -> bool {
+        self.path.starts_with(BACKUPS)
     }
 }
 
 impl Local {
+    /// The installer whose files the node has.
+    pub fn layout(&self) -> Layout {
+        let has_files =
+            !self.manifests.is_empty() || (!self.is_running && self.folders.contains_key("/etc/kubernetes/pki"));
+        let by_files = if has_files { Layout::Kubeadm } else { Layout::Unknown };
+        self.pod.as_ref().map_or(by_files, |pod| pod.layout.min(by_files))
+    }
+
+    /// Further manifests of the same member that the kubelet reads.
+    pub fn duplicates(&self) -> impl Iterator<Item = &Manifest> {
+        self.manifests
+            .iter()
+            .filter(|manifest| manifest.folder() == MANIFESTS)
+            .skip(1)
+    }
+
     /// Whether etcd certainly does not run.
     pub fn is_stopped(&self) -> bool {
         self.is_root && !self.is_running

@@ -5,8 +5,11 @@ mod hashes;
 mod hosts;
 mod kubernetes;
 mod last_look;
+mod layout;
 mod machines;
+mod restore;
 mod sample;
+mod usage;
 
 use std::time::Duration;
 
@@ -16,10 +19,13 @@ pub use self::{
     credentials::Credentials,
     hashes::HashRound,
     hosts::HostAnswer,
-    kubernetes::{Kubernetes, Listed, Node, Pod, flag},
+    kubernetes::{ETCD_ROLE, Kubernetes, Listed, Node, Pod, flag},
     last_look::LastLook,
+    layout::{INSTALLERS, Layout},
     machines::{Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
-    sample::{Response, Sample, Via},
+    restore::{RESTORE, Restore},
+    sample::{PROXY, Response, Sample, Via},
+    usage::{Resource, Usage},
 };
 
 /// Everything that was read for one status.

@@ -13,6 +13,9 @@ use upkeep_etcd::{
     vars::Vars,
 };
 
+/// What answers at the address of `etcd grpc-proxy`.
+pub const PROXY: &str = "it is a gRPC proxy, which hides the members";
+
 /// A response or its error. Nothing where no request was sent.
 pub type Response<T> = Option<Result<T, Fault>>;
 
@@ -144,6 +147,13 @@ impl Sample {
     pub fn id(&self) -> Option<Id> {
         let by_status = self.status().map(|status| status.id);
         by_status.or_else(|| self.metrics()?.id)
+    }
+
+    /// The revision of its data.
+    pub fn revision(&self) -> Option<i64> {
+        self.status()
+            .map(|status| status.revision)
+            .or_else(|| Some(self.metrics()?.revision? as i64))
     }
 
     /// Whether any request was answered.

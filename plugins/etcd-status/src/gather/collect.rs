@@ -1,7 +1,7 @@
 //! Queries all endpoints at the same time, and the client URLs in member lists as soon as a list arrives.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     sync::Arc,
     time::{Duration, Instant},
 };
@@ -13,7 +13,7 @@ use kube::Api;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use upkeep_etcd::{
     Id, Members,
-    client::{Client, Fault, Handshakes},
+    client::{Client, Fault, Handshakes, Login},
     metrics::Metrics,
     vars::Vars,
 };
@@ -25,7 +25,7 @@ use super::{
     machines::Reached,
     second_sample,
 };
-use crate::facts::{Facts, Pod, Response, Sample, Via};
+use crate::facts::{Facts, PROXY, Pod, Response, Sample, Via};
 
 /// Time limits.
 #[derive(Debug, Clone, Copy)]
@@ -55,7 +55,14 @@ pub struct Collector {
     pub limits: Limits,
     /// The node through which endpoints are reached. Without it, they are reached directly.
     pub through: Option<Arc<Reached>>,
+    /// The user of etcd authentication.
+    pub login: Option<Login>,
+    /// An operation always needs the member list, but no checksums, for which members read their whole database.
+    pub for_operation: bool,
 }
+
+/// The clients of the members that returned their status.
+pub type Clients = BTreeMap<Id, Client>;
 
 /// An endpoint to query.
 pub struct Target {
@@ -100,7 +107,7 @@ impl Collector {
     }
 
     /// Queries the targets and all members that they list. After pods, only members that no pod answered for.
-    pub async fn collect(&self, targets: Vec<Target>) -> Facts {
+    pub async fn collect(&self, targets: Vec<Target>) -> (Facts, Clients) {
         let (began, clock) = (Timestamp::now(), Instant::now());
         let (send_list, mut receive_list) = unbounded_channel();
         let is_direct = self.through.is_some() || targets.iter().any(|target| target.sample.via == Via::Flag);
@@ -146,17 +153,26 @@ impl Collector {
             ..Facts::default()
         };
         self.second_sample(&mut clients, &mut facts, last_answer, left()).await;
-        hash::compare(&clients, &mut facts, left()).await;
-        facts.samples = clients.into_iter().map(|(_, sample)| sample).collect();
+        if !self.for_operation {
+            hash::compare(&clients, &mut facts, left()).await;
+        }
+        let mut reached = Clients::new();
+        for (client, sample) in clients {
+            if let Some(status) = sample.status().filter(|_| sample.ids().len() == 1) {
+                reached.insert(status.id, client);
+            }
+            facts.samples.push(sample);
+        }
         // Not in the order in which answers arrived.
         facts
             .samples
             .sort_by(|one, other| (one.via, &one.address).cmp(&(other.via, &other.address)));
-        facts
+        (facts, reached)
     }
 
     async fn query(&self, target: Target, send_list: UnboundedSender<Members>) -> (Client, Sample) {
         let Target { client, mut sample } = target;
+        let client = client.with_login(self.login.clone());
         let clock = Instant::now();
         if sample.via == Via::MetricsPort {
             let health = async { Some(client.health().await) };
@@ -179,7 +195,9 @@ impl Collector {
             }
             let local_list = async {
                 let list = client.members(false).await;
-                if let Ok(members) = &list {
+                if let Ok(members) = &list
+                    && !is_proxy(members)
+                {
                     // Fails only if the collector has ended.
                     let _ = send_list.send(members.clone());
                 }
@@ -190,6 +208,14 @@ impl Collector {
         };
         let ((status, took, others), (metrics, metrics_at), vars) =
             futures::join!(grpc, timed_metrics(&client), vars(&client));
+        // Its answers come from changing members, or from its cache.
+        if others
+            .as_ref()
+            .is_some_and(|(list, ..)| list.as_ref().is_ok_and(is_proxy))
+        {
+            sample.status = Some(Err(Fault::NotEtcd(PROXY.to_owned())));
+            return (client, sample);
+        }
         sample.metrics_at = Some(metrics_at);
         sample.status = Some(status);
         sample.took = took;
@@ -239,6 +265,11 @@ impl Collector {
             }
         }
     }
+}
+
+/// `etcd grpc-proxy` lists itself, without an ID.
+fn is_proxy(members: &Members) -> bool {
+    members.get(Id(0)).is_some()
 }
 
 /// The client URLs of members that have not answered.

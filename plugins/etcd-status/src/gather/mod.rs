@@ -2,6 +2,7 @@
 
 mod auth;
 mod collect;
+mod config;
 mod endpoint;
 mod hash;
 pub mod hosts;
@@ -10,7 +11,7 @@ pub mod machines;
 mod second_sample;
 
 pub use self::{
-    collect::{Collector, Limits, MAX_ENDPOINTS, Target},
+    collect::{Clients, Collector, Limits, MAX_ENDPOINTS, Target},
     endpoint::{Endpoint, parse},
     hash::NO_CERTIFICATE,
 };

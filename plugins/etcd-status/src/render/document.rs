@@ -1,12 +1,14 @@
 //! `-o json` and `-o yaml`. IDs are hexadecimal text, as in the tables of etcdctl; other numbers are exact.
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 use serde::Serialize;
 use upkeep_etcd::{Id, Version, metrics::Alarm};
 
 use crate::{
-    decide::{Diagnosis, Finding, Row, State, Verdict},
-    facts::{Facts, Via},
+    decide::{Diagnosis, Finding, Row, State, Unchecked, Verdict},
+    facts::{Facts, Layout, Via},
 };
 
 /// One status.
@@ -30,6 +32,11 @@ pub struct Document<'a> {
     findings: &'a [Finding],
     /// All endpoints that were queried.
     endpoints: Vec<Endpoint<'a>>,
+    layout: Layout,
+    alarms: BTreeSet<Alarm>,
+    unchecked: &'a [Unchecked],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
     exit_code: u8,
 }
 
@@ -69,6 +76,7 @@ struct OtherEndpoint<'a> {
     #[serde(rename = "clusterID")]
     cluster: Option<Id>,
     reason: &'a str,
+    revision: Option<i64>,
 }
 
 #[derive(Serialize)]
@@ -105,6 +113,7 @@ impl<'a> Document<'a> {
                     id: other.id,
                     cluster: other.cluster,
                     reason: &other.reason,
+                    revision: other.revision,
                 })
                 .collect(),
             findings: &diagnosis.findings,
@@ -118,6 +127,10 @@ impl<'a> Document<'a> {
                     error: sample.fault().map(ToString::to_string),
                 })
                 .collect(),
+            layout: facts.layout(),
+            alarms: diagnosis.alarms.iter().map(|(_, alarm)| *alarm).collect(),
+            unchecked: &diagnosis.unchecked,
+            next: diagnosis.next(facts),
             exit_code: u8::from(diagnosis.is_bad()),
         }
     }

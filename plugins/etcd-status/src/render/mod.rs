@@ -1,9 +1,11 @@
 //! Output, for people and for programs.
 
+pub mod data;
 mod document;
 pub mod explain;
 pub mod hosts;
 mod narrow;
+pub mod operation;
 mod prom;
 pub mod sizes;
 mod table;

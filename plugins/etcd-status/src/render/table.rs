@@ -62,10 +62,39 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
         ui.data("");
         ui.data(&format!("Before you run etcdctl:\n  {line}"));
     }
-    if let (Some(why), true) = (&facts.hash_error, diagnosis.rows.len() > 1) {
+    let hash_error = facts.hash_error.as_ref().filter(|_| diagnosis.rows.len() > 1);
+    if hash_error.is_some() || !diagnosis.unchecked.is_empty() {
         ui.data("");
+    }
+    if !diagnosis.unchecked.is_empty() {
+        ui.prose(&styles.dim(&unchecked(facts, diagnosis)));
+    }
+    if let Some(why) = hash_error {
         ui.data(&styles.dim(&format!("H1 (inconsistent data) was not checked: {}", escape(why))));
     }
+    if let Some(command) = diagnosis.next(facts) {
+        ui.data(&format!(
+            "\nNext step, which asks before it changes anything:\n  {command}"
+        ));
+    }
+}
+
+fn unchecked(facts: &Facts, diagnosis: &Diagnosis) -> String {
+    let working = diagnosis.rows.iter().filter(|row| row.state.works()).count();
+    let parts: Vec<String> = diagnosis
+        .unchecked
+        .iter()
+        .map(|part| match part.members.len() == working {
+            true => part.what.to_owned(),
+            false => format!("{} of {}", part.what, part.members.join(" and ")),
+        })
+        .collect();
+    let more = if facts.machines.is_empty() {
+        " (--ssh reads more)"
+    } else {
+        ""
+    };
+    format!("Unchecked: {}{more}", parts.join(", "))
 }
 
 /// Prints a line for each change.

@@ -22,7 +22,7 @@ use crate::whatif::{Played, Topology};
 pub fn steps(ui: &Ui, form: Option<Form>, topology: &Topology, played: &[Played], status: &str) -> Result<Exit> {
     let is_fine = played
         .iter()
-        .all(|played| played.step.is_done() && is_writable(topology, played.step.margin));
+        .all(|played| played.doubt.is_none() && played.step.is_done() && is_writable(topology, played.step.margin));
     if let Some(form) = form.and_then(Form::document) {
         let document = Document {
             kind: "EtcdWhatIf",
@@ -94,6 +94,7 @@ fn rows(ui: &Ui, topology: &Topology, played: &[Played]) -> String {
     all.extend(played.iter().map(|played| {
         let reply = match played.step.reply {
             None => "-".to_owned(),
+            Some(Reply::Etcd(_)) if played.doubt.is_some() => styles.warn("unknown"),
             Some(reply) => word(styles, reply),
         };
         cells(&played.title, reply, played.step.margin, played.api_servers)
@@ -118,7 +119,7 @@ fn remark(topology: &Topology, played: &Played) -> Option<String> {
     let said = match step.reply {
         Some(Reply::Etcd(Answer::Refuses(refusal))) => Some(format!("etcd says \"{refusal}\"")),
         Some(Reply::Etcd(Answer::TimesOut)) => Some("the cluster has no quorum to agree on it".to_owned()),
-        Some(Reply::Etcd(Answer::Unknown)) => {
+        Some(Reply::Etcd(Answer::Unknown)) if played.doubt.is_none() => {
             Some("the leader does not report how many raft entries the learner has".to_owned())
         }
         Some(Reply::SkipsMinor { first: (major, minor) }) => Some(format!(
@@ -139,7 +140,7 @@ fn remark(topology: &Topology, played: &Played) -> Option<String> {
         format!("only some members accept it: send the request to {name} (--endpoints)")
     });
     let note = played.note.clone().filter(|_| step.is_done());
-    let all: Vec<String> = [said, via, note].into_iter().flatten().collect();
+    let all: Vec<String> = [said, played.doubt.clone(), via, note].into_iter().flatten().collect();
     (!all.is_empty()).then(|| all.join("; "))
 }
 

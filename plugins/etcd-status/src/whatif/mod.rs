@@ -1,10 +1,13 @@
 //! `what-if`: its arguments, the current cluster, and the result of each step. Pure.
 
+use crate::advisories::{self, Precondition};
+
 mod topology;
 mod words;
 
 use upkeep_etcd::{
     Id,
+    gate::Answer,
     quorum::Margin,
     whatif::{Cluster, Liveness, Op, Reply, Step},
 };
@@ -25,6 +28,8 @@ pub struct Played {
     pub api_servers: Option<(usize, usize)>,
     /// A note to the reader.
     pub note: Option<String>,
+    /// Why the result can be another one.
+    pub doubt: Option<String>,
 }
 
 impl Topology {
@@ -33,7 +38,11 @@ impl Topology {
         let mut cluster = self.cluster.clone();
         let mut played: Vec<Played> = Vec::new();
         for planned in planned {
-            let step = cluster.apply(&planned.op);
+            let doubt = self.doubt(&cluster, &planned.op);
+            let mut step = cluster.apply(&planned.op);
+            if doubt.is_some() && matches!(step.reply, Some(Reply::Etcd(_))) {
+                step.reply = Some(Reply::Etcd(Answer::Unknown));
+            }
             // The result is the same for all members of an upgrade.
             let is_skip = |step: &Step| {
                 matches!(
@@ -52,10 +61,39 @@ impl Topology {
                 title: planned.title.clone(),
                 api_servers: self.api_servers(&cluster, step.margin, down),
                 note: planned.note.clone(),
+                doubt,
                 step,
             });
         }
         played
+    }
+
+    fn doubt(&self, cluster: &Cluster, op: &Op) -> Option<String> {
+        let state = |id: &Id| cluster.members.iter().find(|state| state.member.id == *id);
+        if let Some(id) = self
+            .unseen
+            .iter()
+            .find(|id| state(id).is_some_and(|state| state.liveness == Liveness::Frozen))
+        {
+            return Some(format!(
+                "the state of {} is unknown: the row shows the worst case",
+                self.name(*id)
+            ));
+        }
+        let Op::Upgrade(id, to) = op else { return None };
+        let from = state(id)
+            .map(|state| state.server.version)
+            .filter(|from| from.minor() < to.minor())?;
+        let mut bugs = advisories::all()
+            .iter()
+            .filter(|advisory| advisory.when == Some(Precondition::Mixed));
+        bugs.find_map(|bug| {
+            Some(format!(
+                "from {from}, {}: upgrade to {} or later first",
+                bug.problem,
+                bug.fixed_in(from)?
+            ))
+        })
     }
 
     /// How many API servers work now, of how many. Nothing if that is unknown.

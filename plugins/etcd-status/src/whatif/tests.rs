@@ -89,7 +89,8 @@ fn members_as_the_look_shows_them() {
     assert_eq!(members[1].server.version, Version::new(5, 21));
     let connected = |at: usize| members[at].connected.as_ref().map(|ids| ids.len());
     assert_eq!([connected(0), connected(1), connected(2)], [Some(2), Some(1), None]);
-    assert_eq!(members[2].liveness, Liveness::Down);
+    // It was not queried, so the worst case counts.
+    assert_eq!(members[2].liveness, Liveness::Frozen);
     let behind = Progress {
         leader: 100,
         learner: 60,

@@ -27,6 +27,8 @@ pub struct Topology {
     pub stacked: Vec<Id>,
     /// An alarm is active, so etcd accepts no writes.
     pub is_read_only: bool,
+    /// Voters whose state is unknown. The worst case is that they are frozen.
+    pub unseen: Vec<Id>,
 }
 
 impl Topology {
@@ -47,6 +49,7 @@ impl Topology {
                 member.name = member.title();
             }
             let liveness = match row.state {
+                _ if row.is_unseen() => Liveness::Frozen,
                 State::Unhealthy if are_few => Liveness::Running,
                 State::Unresponsive | State::Unhealthy => Liveness::Frozen,
                 State::Learner => Liveness::Running,
@@ -78,6 +81,11 @@ impl Topology {
             names: rows.iter().map(|row| (row.member.id, row.member.title())).collect(),
             zones: rows.iter().filter_map(zone).collect(),
             stacked: stacked.map(|row| row.member.id).collect(),
+            unseen: rows
+                .iter()
+                .filter(|row| row.votes && row.is_unseen())
+                .map(|row| row.member.id)
+                .collect(),
             is_read_only: diagnosis.verdict == Verdict::ReadOnly,
         }
     }

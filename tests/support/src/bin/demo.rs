@@ -102,10 +102,17 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
     stage.say("A fourth member is added, but its machine never starts. etcdctl reports all endpoints as healthy.");
     etcd.add_unstarted();
     stage.kubectl(&format!("etcd-status {flags}"))?;
-    stage.say("One more failure stops all writes.");
-    etcd.member(3).server.kill();
-    etcd.wait_no_leader();
-    stage.kubectl(&format!("etcd-status {flags}"))
+    stage.say("One more failure would stop all writes. recover removes the member, and verifies the result.");
+    stage.kubectl(&format!("etcd-status recover --yes {flags}"))?;
+    stage.say("A member hangs. etcd would accept a new voter now, and lose its quorum. The plugin refuses.");
+    etcd.lead(1);
+    etcd.member(3).server.stop();
+    stage.kubectl(&format!("etcd-status add cp4 {} --yes {flags}", etcd.peer_url(4)))?;
+    stage.say("replace knows the safe order.");
+    stage.kubectl(&format!(
+        "etcd-status replace cp3 cp4 {} --dry-run=client {flags}",
+        etcd.peer_url(4)
+    ))
 }
 
 /// Two nodes with real kubelets, from which Calico is removed.

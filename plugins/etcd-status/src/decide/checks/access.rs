@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep_etcd::client::Fault;
+use upkeep_etcd::client::{Fault, Login};
 
 use super::{
     super::{
@@ -10,8 +10,12 @@ use super::{
         platform::{direct, without_pods},
     },
     Context,
+    quorum::names,
 };
-use crate::facts::{Sample, Via};
+use crate::{
+    decide::Verdict,
+    facts::{PROXY, Sample, Via},
+};
 
 /// What grants access to the pods of etcd.
 pub const ROLE: &str = "ask a cluster admin to bind you this Role: https://github.com/kubectl-upkeep/kubectl-upkeep/blob/main/docs/rbac/etcd-status-look.yaml";
@@ -55,6 +59,9 @@ pub fn endpoints(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// What to do about an endpoint. C1 and O1 cover certificates.
 fn advice(sample: &Sample, fault: &Fault) -> Option<&'static str> {
+    if *fault == Fault::Other(Login::REJECTED.to_owned()) {
+        return Some("check the user and the password");
+    }
     if sample.metrics().is_some() {
         return Some("this is the metrics port: use the client port, usually 2379");
     }
@@ -62,6 +69,9 @@ fn advice(sample: &Sample, fault: &Fault) -> Option<&'static str> {
         Fault::Certificate(_) | Fault::ClientCertificate(_) => None,
         _ if sample.address.ends_with(":2380") => {
             Some("port 2380 is for the other members: use the client port, usually 2379")
+        }
+        Fault::NotEtcd(what) if what == PROXY => {
+            Some("set --endpoints to a member: the --endpoints of the proxy name them")
         }
         Fault::TlsMismatch => Some("use http:// instead of https://"),
         Fault::ConnectionRefused => {
@@ -72,10 +82,42 @@ fn advice(sample: &Sample, fault: &Fault) -> Option<&'static str> {
     }
 }
 
+/// W1, too: members in an unknown state. It runs last, because `UNKNOWN` needs a next step even if no other check has one.
+pub fn unseen(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let unseen = names(context.rows.voters().filter(|row| row.is_unseen()));
+    let has_step = findings.iter().any(|finding| {
+        finding.id.starts_with(['W', 'O', 'C']) && finding.level > Level::Info && finding.hint.is_some()
+    });
+    if has_step || (unseen.is_empty() && context.verdict != Verdict::Unknown) {
+        return;
+    }
+    let mut faults = context.facts.samples.iter().filter_map(Sample::fault);
+    let hint = if faults.any(|fault| fault.to_string().contains("socat")) {
+        "with Docker, a port-forward needs socat on the node: install it, or re-run with --ssh --sudo"
+    } else if !context.facts.machines.is_empty() {
+        "name all nodes of etcd with --ssh-host=NODE=ADDRESS, or raise --timeout"
+    } else if context.facts.kubernetes.is_some() {
+        "a port-forward needs the kubelet of the node: re-run with --ssh --sudo"
+    } else {
+        "re-run on a machine that reaches all members, or with --ssh --sudo instead of --endpoints"
+    };
+    let who = if unseen.is_empty() { "enough members" } else { &unseen };
+    findings.push(
+        Finding::new(
+            "W1",
+            Level::Warn,
+            format!("cannot query {who}: this does not show a failure of etcd"),
+        )
+        .hint(hint),
+    );
+}
+
 /// W2: there is no etcd pod.
 pub fn no_pods(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let kubernetes = context.facts.kubernetes.as_ref();
-    if let Some(kubernetes) = kubernetes.filter(|kubernetes| kubernetes.pods.is_empty()) {
+    if let Some(kubernetes) =
+        kubernetes.filter(|kubernetes| kubernetes.pods.is_empty() && context.rows.members.is_empty())
+    {
         let (what, hint) = without_pods(kubernetes);
         findings.push(Finding::new("W2", Level::Warn, what).hint(hint));
     }

@@ -56,6 +56,34 @@ pub fn hidden_learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
+/// A removed member that the upgrade to 3.6 has put into the member list again. Raft does not know it.
+pub fn zombies(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let raft = context
+        .rows
+        .leader()
+        .and_then(|leader| context.vars(leader.member.id)?.raft.as_ref());
+    let Some(raft) = raft.filter(|raft| !raft.progress.is_empty()) else {
+        return;
+    };
+    for row in context
+        .rows
+        .members
+        .iter()
+        .filter(|row| row.member.is_started() && !context.answers(row))
+    {
+        let (name, id) = (row.member.title(), row.member.id);
+        if !raft.progress.contains_key(&id) {
+            let evidence = format!(
+                "{name} ({id}) is in the member list, but the leader does not know it: an upgrade has brought back a removed member"
+            );
+            findings.push(
+                Finding::new("V2", Level::Warn, evidence)
+                    .hint(format!("remove it again: 'etcdctl member remove {id}'")),
+            );
+        }
+    }
+}
+
 fn is_met(context: &Context<'_>, is_mixed: bool, when: Precondition) -> bool {
     match when {
         Precondition::Learner => context.rows.members.iter().any(|row| row.member.is_learner),

@@ -1,4 +1,4 @@
-//! M12, and M3 and M4 by SSH: nodes on which the kubelet cannot start etcd, because its manifest is missing.
+//! M12, M13, and M3 and M4 by SSH: nodes on which the kubelet cannot start etcd, because its manifest is missing.
 
 use upkeep::ui::{command, quoted};
 
@@ -12,7 +12,10 @@ use super::{
     disks::with_disk,
     nodes::remove,
 };
-use crate::facts::{Local, MANIFESTS, Machine, Manifest};
+use crate::{
+    decide::{advice, own_command},
+    facts::{Layout, Local, MANIFESTS, Machine, Manifest},
+};
 
 /// The static pods of kubeadm.
 const PODS: [&str; 4] = [
@@ -26,6 +29,28 @@ const PODS: [&str; 4] = [
 pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for (machine, local) in context.stopped().filter(|(_, local)| local.manifest().is_none()) {
         let node = &machine.node;
+        if local.layout().installer().is_some() {
+            let (evidence, hint) = with_disk(
+                context,
+                machine,
+                local,
+                (
+                    format!("etcd does not run on node {node}"),
+                    advice::start(local.layout(), node),
+                ),
+            );
+            findings.push(Finding::new("L1", context.level_of_stopped(), evidence).hint(hint));
+            continue;
+        }
+        if let Some(restore) = &local.restore {
+            let evidence = format!("etcd does not run on node {node}: a restore has not finished");
+            let hint = format!(
+                "continue it: '{}'",
+                own_command(&["recover", &format!("--from={}", restore.from)])
+            );
+            findings.push(Finding::new("M12", context.level_of_stopped(), evidence).hint(hint));
+            continue;
+        }
         let files = local.folders.get(MANIFESTS).map(|folder| &folder.entries);
         let (evidence, hint) = match local.manifests.first() {
             _ if files.is_some_and(|files| files.contains_key(PODS[0])) => (
@@ -64,6 +89,24 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
+/// M13: the kubelet reads every file in its folder, and runs only one of the pods with the same name.
+pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    for (machine, local) in context.read() {
+        for copy in local.duplicates() {
+            let evidence = format!(
+                "node {} has a second manifest of etcd, {}: the kubelet may run that one, and ignore changes of etcd.yaml",
+                machine.node, copy.path
+            );
+            let hint = format!(
+                "while all members work, because etcd restarts; on node {}, as root: '{}'",
+                machine.node,
+                command("mv -n", [copy.path.as_str(), "/etc/kubernetes/"])
+            );
+            findings.push(Finding::new("M13", Level::Warn, evidence).hint(hint));
+        }
+    }
+}
+
 /// The command that moves a manifest back, with those of the other static pods that were moved with it.
 fn put_back(local: &Local, copy: &Manifest) -> String {
     let folder = copy.folder();
@@ -87,7 +130,9 @@ fn put_back(local: &Local, copy: &Manifest) -> String {
 
 /// Nodes with neither the manifest nor the data of a member.
 fn empty_nodes<'a>(context: &Context<'a>) -> impl Iterator<Item = (&'a Machine, &'a Local)> {
-    let is_empty = |local: &Local| local.manifests.is_empty() && !local.has_data();
+    // Other installers can have their files elsewhere.
+    let is_kubeadm = context.facts.layout() == Layout::Kubeadm;
+    let is_empty = move |local: &Local| is_kubeadm && local.manifests.is_empty() && !local.has_data();
     context.stopped().filter(move |(_, local)| is_empty(local))
 }
 

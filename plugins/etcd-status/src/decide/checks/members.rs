@@ -97,15 +97,14 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// M5, too: a URL that works only on the machine of the member.
 pub fn loopback(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    if context.rows.members.len() < 2 {
-        return;
-    }
+    // Clients can be on the machine of a single member, but no second member can join it.
+    let skipped = usize::from(context.rows.members.len() < 2);
     for row in &context.rows.members {
         let all = [
             ("client URL", &row.member.client_urls, CLIENT_URL),
             ("peer URL", &row.member.peer_urls, PEER_URL),
         ];
-        for (what, urls, hint) in all {
+        for (what, urls, hint) in all.into_iter().skip(skipped) {
             for url in urls.iter().filter(|url| is_loopback(url)) {
                 let name = row.member.title();
                 let evidence = format!("{name} advertises the {what} {url}, which other machines cannot reach");
@@ -137,8 +136,8 @@ pub fn ports(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// M11: an endpoint that answers, but is not in the member list.
 pub fn not_listed(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    // Without a member list this says nothing.
-    if context.rows.members.is_empty() {
+    // Without a member list this says nothing. M8 describes all sides of a split.
+    if context.rows.members.is_empty() || context.verdict == Verdict::Split {
         return;
     }
     let identified = context
@@ -147,7 +146,13 @@ pub fn not_listed(context: &Context<'_>, findings: &mut Vec<Finding>) {
         .iter()
         .filter(|endpoint| endpoint.id.is_some());
     for endpoint in identified {
-        let evidence = format!("endpoint {} is not a member: {}", endpoint.address, endpoint.reason);
+        let mut evidence = format!("endpoint {} is not a member: {}", endpoint.address, endpoint.reason);
+        if let Some((own, theirs)) = endpoint
+            .revision
+            .zip(context.rows.members.iter().filter_map(|row| row.revision).max())
+        {
+            evidence += &format!("; it has revision {own}, the members have {theirs}");
+        }
         let hint = "clients must not use it; if you removed this member, stop its etcd";
         findings.push(Finding::new("M11", Level::Crit, evidence).hint(hint));
     }

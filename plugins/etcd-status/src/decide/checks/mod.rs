@@ -10,6 +10,7 @@ mod disks;
 mod evidence;
 mod flags;
 mod hash;
+mod hints;
 mod leader;
 mod links;
 mod lists;
@@ -43,6 +44,7 @@ const ALL: &[Check] = &[
     ssh::access,
     quorum::lost,
     manifests::missing,
+    manifests::duplicates,
     logs::errors,
     quorum::split_brain,
     storage::alarms,
@@ -98,10 +100,12 @@ const ALL: &[Check] = &[
     versions::skew,
     versions::downgrade,
     advisories::hidden_learners,
+    advisories::zombies,
     advisories::known,
     ssh::unnamed,
     evidence::unread,
     evidence::one_node,
+    access::unseen,
 ];
 
 /// Runs all checks.
@@ -114,5 +118,6 @@ pub fn all(facts: &Facts, clusters: &[Cluster], rows: &Rows, verdict: Verdict) -
     };
     let mut findings = Vec::new();
     ALL.iter().for_each(|check| check(&context, &mut findings));
+    hints::fit(&context, &mut findings);
     findings
 }

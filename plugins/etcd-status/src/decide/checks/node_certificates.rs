@@ -39,10 +39,16 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let now = context.facts.began.as_second();
     let mut of: BTreeMap<&str, (i64, Vec<&str>)> = BTreeMap::new();
     for (machine, local) in context.read() {
-        let client = local.certificates.get(&format!("{FOLDER}/healthcheck-client.crt"));
+        let client_file = "/etc/kubernetes/pki/etcd/healthcheck-client.crt";
+        let client = local.certificates.get(client_file);
         let all = [
-            ("peer.crt", peer(local)),
-            ("healthcheck-client.crt", client.and_then(|all| all.first())),
+            (
+                local
+                    .flag("peer-cert-file")
+                    .unwrap_or("/etc/kubernetes/pki/etcd/peer.crt"),
+                peer(local),
+            ),
+            (client_file, client.and_then(|all| all.first())),
         ];
         for (name, certificate) in all {
             if let Some(certificate) = certificate.filter(|certificate| certificate.not_after < now) {
@@ -54,7 +60,7 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
     for (name, (first, nodes)) in of {
         let evidence = format!(
-            "the certificate {FOLDER}/{name} has expired on {}, first on {}: new connections fail",
+            "the certificate {name} has expired on {}, first on {}: new connections fail",
             nodes.join(", "),
             date(first)
         );

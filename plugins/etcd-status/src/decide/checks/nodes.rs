@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use upkeep_etcd::Version;
+
 use super::{
     super::{
         finding::{Finding, Level},
@@ -11,7 +13,7 @@ use super::{
     Context,
     manifests::was_reset,
 };
-use crate::facts::{Kubernetes, Node};
+use crate::facts::{ETCD_ROLE, Kubernetes, Layout, Node};
 
 /// M3: a member whose node does not exist.
 pub fn without_node(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -104,7 +106,12 @@ pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
     if !nodes.iter().any(has_pod) {
         return;
     }
-    for node in nodes {
+    // In k3s and RKE2, a control plane node can be without etcd.
+    let has_roles = context.facts.layout().distribution().is_some();
+    for node in nodes
+        .iter()
+        .filter(|node| !has_roles || node.labels.contains(ETCD_ROLE))
+    {
         let is_here = |row: &Row| {
             let pod = row.pod.as_ref();
             row.member.name == node.name || pod.is_some_and(|pod| pod.node == node.name) || runs_on(row, node)
@@ -122,6 +129,11 @@ pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// F3: a liveness probe that fails during an alarm.
 pub fn probes(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    // RKE2 writes its manifest at each start.
+    let layout = context.facts.layout();
+    if layout == Layout::Rke2 {
+        return;
+    }
     let pods = context.facts.kubernetes.iter().flat_map(|kubernetes| &kubernetes.pods);
     let wrong = pods.filter(|pod| {
         let path = pod.liveness.as_deref().unwrap_or_default();
@@ -133,7 +145,20 @@ pub fn probes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "the liveness probe of {} uses /health: during an alarm, the kubelet keeps restarting etcd",
             names.join(", ")
         );
-        let hint = "change the path of the probe to /livez in /etc/kubernetes/manifests/etcd.yaml";
+        let oldest = context.rows.members.iter().map(|row| row.version).min().flatten();
+        let (first, path) = match oldest {
+            Some(version) if version >= Version::new(5, 11) => ("", "/livez"),
+            Some(version) if version < Version::new(4, 16) => {
+                ("upgrade etcd to 3.4.16 or later, then ", "/health?exclude=NOSPACE")
+            }
+            _ => ("", "/health?exclude=NOSPACE&serializable=true"),
+        };
+        let file = if layout == Layout::Kubeadm {
+            " in /etc/kubernetes/manifests/etcd.yaml"
+        } else {
+            ""
+        };
+        let hint = format!("{first}change the path of the probe to {path}{file}, on one node at a time");
         findings.push(Finding::new("F3", Level::Warn, evidence).hint(hint));
     }
 }

@@ -13,6 +13,7 @@ use super::{
     Context,
     nodes::is_gone,
 };
+use crate::facts::Layout;
 
 /// `cp1, cp2`.
 pub fn names<'a>(rows: impl IntoIterator<Item = &'a Row>) -> String {
@@ -51,7 +52,7 @@ pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let start = start(context.rows.voters().filter(can_start));
         hint = format!("{start}{}; {hint}", see(context));
     }
-    if !stopped.is_empty() {
+    if !stopped.is_empty() && context.facts.layout() == Layout::Kubeadm {
         hint += "; use --force-new-cluster only if too few of them can ever start again";
     } else if context.facts.kubernetes.is_some() && context.facts.machines.is_empty() {
         hint += "; to see why they do not run, re-run with --ssh --sudo";
@@ -63,7 +64,13 @@ pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
 fn see(context: &Context<'_>) -> String {
     let stopped = context.stopped().filter(|(_, local)| local.has_member());
     let ids: BTreeSet<&str> = stopped
-        .map(|(_, local)| if local.manifest().is_none() { "M12" } else { "L1" })
+        .map(|(_, local)| {
+            if local.manifest().is_none() && local.layout().installer().is_none() {
+                "M12"
+            } else {
+                "L1"
+            }
+        })
         .collect();
     match ids.is_empty() {
         true => String::new(),
@@ -177,8 +184,11 @@ pub fn split_brain(context: &Context<'_>, findings: &mut Vec<Finding>) {
             .map(|leader| format!("{} in term {}", cluster.title(leader.id), leader.term))
             .collect();
         let reported_by: Vec<String> = cluster.reported_by.iter().map(|id| cluster.title(*id)).collect();
+        let revision = cluster
+            .revision
+            .map_or_else(|| "unknown".to_owned(), |revision| revision.to_string());
         let evidence = format!(
-            "separate cluster {}: leader {}, reported by {}, members: {}",
+            "separate cluster {}: leader {}, reported by {}, members: {}, revision: {revision}",
             cluster.id.map_or_else(|| "without ID".to_owned(), |id| id.to_string()),
             if leaders.is_empty() {
                 "none".to_owned()
@@ -189,7 +199,7 @@ pub fn split_brain(context: &Context<'_>, findings: &mut Vec<Finding>) {
             cluster.members.len()
         );
         findings.push(Finding::new("M8", Level::Crit, evidence).hint(
-            "find the cluster with the current data; stop the API servers and etcd of the others, and keep their data directories",
+            "find the cluster with the current data, usually the one with the highest revision; stop the API servers and etcd of the others, and keep their data directories",
         ));
     }
 }

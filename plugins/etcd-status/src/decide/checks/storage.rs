@@ -13,28 +13,32 @@ use super::{
 
 /// A1: an active alarm.
 pub fn alarms(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    for row in &context.rows.members {
-        let name = row.member.title();
-        for alarm in &row.alarms {
-            let (evidence, hint) = match alarm {
-                Alarm::NoSpace => (
-                    format!("alarm NOSPACE on {name}: its database reached the quota, so etcd accepts no writes"),
-                    format!(
-                        "free space, then disarm: 'etcdctl compact {}; etcdctl defrag --cluster; etcdctl alarm disarm'",
-                        row.revision
-                            .map_or_else(|| "REVISION".to_owned(), |revision| revision.to_string())
-                    ),
+    let rows = &context.rows.members;
+    let revision = rows
+        .iter()
+        .filter_map(|row| row.revision)
+        .max()
+        .map_or_else(|| "REVISION".to_owned(), |revision| revision.to_string());
+    for (id, alarm) in &context.rows.alarms {
+        let name = match rows.iter().find(|row| row.member.id == *id) {
+            Some(row) => row.member.title(),
+            None if id.0 == 0 => "an unknown member".to_owned(),
+            None => format!("the removed member {id}"),
+        };
+        let (evidence, hint) = match alarm {
+            Alarm::NoSpace => (
+                format!("alarm NOSPACE on {name}: its database reached the quota, so etcd accepts no writes"),
+                // Without --physical, the defragmentation begins before the compaction has freed the space.
+                format!(
+                    "free space, then disarm: 'etcdctl compact {revision} --physical --command-timeout=10m; etcdctl defrag --cluster --command-timeout=10m; etcdctl alarm disarm'"
                 ),
-                Alarm::Corrupt => (
-                    format!(
-                        "alarm CORRUPT on {name}: its data differ from the other members, so etcd accepts no writes"
-                    ),
-                    "do not disarm the alarm; find the member with the different checksum (H1) and replace it"
-                        .to_owned(),
-                ),
-            };
-            findings.push(Finding::new("A1", Level::Crit, evidence).hint(hint));
-        }
+            ),
+            Alarm::Corrupt => (
+                format!("alarm CORRUPT on {name}: its data differ from the other members, so etcd accepts no writes"),
+                "do not disarm the alarm; find the member with the different checksum (H1) and replace it".to_owned(),
+            ),
+        };
+        findings.push(Finding::new("A1", Level::Crit, evidence).hint(hint));
     }
 }
 

@@ -298,3 +298,55 @@ fn f1_t1_flags_that_etcd_itself_would_not_start_with() {
             .starts_with("the election timeout of cp2 (1000 ms) is less than 5 heartbeat intervals")
     );
 }
+
+#[test]
+fn v2_a_listed_member_that_raft_does_not_know() {
+    let mut three = Three::of(NOW);
+    let follower = serde_json::json!({"match": 9, "next": 10, "state": "StateReplicate"});
+    let vars = serde_json::json!({"raft.status": {
+        "id": "1", "term": 2, "lead": "1", "commit": 9, "applied": 9, "raftState": "StateLeader",
+        "progress": {"1": follower, "2": follower},
+    }});
+    three.sample(1).vars = Some(Ok(serde_json::from_value(vars).unwrap()));
+    three.stop(3);
+    assert_eq!(
+        three.findings("V2")[0].hint.as_deref(),
+        Some("remove it again: 'etcdctl member remove 3'")
+    );
+}
+
+#[test]
+fn a1_the_health_of_3_4_13_hides_its_alarm() {
+    for (size, verdict) in [(99, Verdict::ReadOnly), (10, Verdict::Unknown)] {
+        let mut three = Three::of(NOW);
+        let text = format!(
+            "etcd_server_version{{server_version=\"3.4.13\"}} 1\netcd_server_quota_backend_bytes 100\netcd_mvcc_db_total_size_in_bytes {size}\n"
+        );
+        for n in 1..=3 {
+            three.metrics(n, &text, Some(&text));
+            let sample = three.sample(n);
+            (sample.status, sample.read, sample.health) = (None, None, Some(Ok(Default::default())));
+        }
+        crate::decide::reveal_alarms(&mut three.facts);
+        assert_eq!(three.diagnose().verdict, verdict);
+    }
+}
+
+#[test]
+fn an_unknown_installer_gets_no_advice_of_kubeadm() {
+    let hint = |layout: crate::facts::Layout| {
+        let mut three = Three::default();
+        three.stop(3);
+        three.facts.credentials.layout = layout;
+        let mut local = nodes::local(3);
+        (local.is_running, local.log) = (true, vec!["walpb: crc mismatch".to_owned()]);
+        three.facts.machines.push(nodes::machine(3, Ok(local)));
+        three.metrics(1, "etcd_server_is_leader 1\n", Some("etcd_server_is_leader 1\n"));
+        three.findings("L1").remove(0).hint.unwrap()
+    };
+    assert!(hint(crate::facts::Layout::Kubeadm).contains("'kubeadm reset'"));
+    assert_eq!(
+        hint(Default::default()),
+        "keep its data, and read the log of etcd on that node"
+    );
+}

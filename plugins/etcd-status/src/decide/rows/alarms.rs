@@ -1,71 +1,104 @@
-//! Active alarms, and which member raised them.
+//! Active alarms, and which member raised them. An alarm stays when its member is removed.
 
 use std::collections::BTreeSet;
 
-use upkeep_etcd::{
-    Id,
-    client::{Health, Status},
-    metrics::Alarm,
-};
+use upkeep_etcd::{Id, Version, client::Health, metrics::Alarm};
 
-use crate::facts::Sample;
+use crate::facts::{Facts, Sample};
 
-/// Active alarms, with the member that raised each.
-pub struct Alarms(BTreeSet<(Id, Alarm)>);
+/// The ID is 0 if the member is unknown.
+pub type Alarms = BTreeSet<(Id, Alarm)>;
 
-impl Alarms {
-    /// Collects them from all members.
-    pub fn of<'a, I: Iterator<Item = &'a Sample>>(samples: impl Fn() -> I) -> Self {
-        let by_quorum = samples().find_map(|sample| sample.alarms.as_ref()?.as_ref().ok());
-        let by_metrics = samples().filter_map(|sample| sample.metrics()?.alarms.clone());
-        let mut alarms: BTreeSet<(Id, Alarm)> = by_metrics.flatten().collect();
-        if alarms.is_empty() {
-            // Before 3.6, without a client certificate only /health shows alarms, and every member reports those of all. A full database
-            // tells whose it is.
-            let report = |sample: &'a Sample| Some((sample, sample.health.as_ref()?.as_ref().ok()?));
-            let reports: Vec<(&Sample, &Health)> = samples().filter_map(report).collect();
-            let any_full = reports.iter().any(|(sample, _)| is_full(sample));
-            let owners = reports.iter().filter(|(sample, _)| is_full(sample) || !any_full);
-            for (id, health) in owners.filter_map(|(sample, health)| Some((sample.id()?, health))) {
-                alarms.extend(health.alarms.iter().map(|alarm| (id, *alarm)));
-            }
-        }
-        alarms.extend(by_quorum.into_iter().flatten().copied());
-        Self(alarms)
+/// From the best source that answered.
+pub fn active(samples: &[&Sample]) -> Alarms {
+    if let Some(by_quorum) = samples.iter().find_map(|sample| sample.alarms.as_ref()?.as_ref().ok()) {
+        return by_quorum.clone();
     }
-
-    /// The alarms that a member raised.
-    pub fn by(&self, id: Id, status: Option<&Status>) -> BTreeSet<Alarm> {
-        let mut alarms: BTreeSet<Alarm> = self
-            .0
+    let errors = samples
+        .iter()
+        .filter_map(|sample| sample.status())
+        .flat_map(|status| &status.errors);
+    let by_status: Alarms = errors.filter_map(|error| in_error(error)).collect();
+    if !by_status.is_empty() {
+        return by_status;
+    }
+    let by_metrics: Alarms = samples
+        .iter()
+        .filter_map(|sample| sample.metrics()?.alarms.clone())
+        .flatten()
+        .collect();
+    let reports: Vec<&Health> = samples
+        .iter()
+        .filter_map(|sample| sample.health.as_ref()?.as_ref().ok())
+        .collect();
+    if reports.is_empty() {
+        return by_metrics;
+    }
+    // /health shows the alarms of all members. Metrics can be outdated, so they only tell whose an alarm is.
+    let owners = |alarm: &Alarm| {
+        let mut ids: Vec<Id> = by_metrics
             .iter()
-            .filter(|(by, _)| *by == id)
-            .map(|(_, alarm)| *alarm)
+            .filter(|(_, kind)| kind == alarm)
+            .map(|(id, _)| *id)
             .collect();
-        // Without a quorum only `errors` contains alarms. Each member reports those of all members.
-        if self.0.is_empty()
-            && let Some(status) = status
-        {
-            let has = |word: &str| status.errors.iter().any(|error| error.contains(word));
-            let own = |word: &str| {
-                status
-                    .errors
+        if ids.is_empty() && *alarm == Alarm::NoSpace {
+            ids.extend(
+                samples
                     .iter()
-                    .any(|error| error.contains(word) && error.contains(&id.0.to_string()))
-            };
-            if own("NOSPACE") || (has("NOSPACE") && !has("memberID")) {
-                alarms.insert(Alarm::NoSpace);
-            }
-            if own("CORRUPT") || (has("CORRUPT") && !has("memberID")) {
-                alarms.insert(Alarm::Corrupt);
-            }
+                    .filter(|sample| is_full(sample))
+                    .filter_map(|sample| sample.id()),
+            );
         }
-        alarms
-    }
+        if ids.is_empty() {
+            ids.push(Id(0));
+        }
+        ids.into_iter().map(|id| (id, *alarm)).collect::<Alarms>()
+    };
+    reports
+        .iter()
+        .flat_map(|health| &health.alarms)
+        .flat_map(owners)
+        .collect()
+}
+
+/// `memberID:123 alarm:NOSPACE`.
+fn in_error(error: &str) -> Option<(Id, Alarm)> {
+    let kinds = [("NOSPACE", Alarm::NoSpace), ("CORRUPT", Alarm::Corrupt)];
+    let (_, alarm) = kinds.into_iter().find(|(word, _)| error.contains(word))?;
+    let id = error
+        .split_whitespace()
+        .find_map(|word| word.strip_prefix("memberID:")?.parse().ok());
+    Some((Id(id.unwrap_or_default()), alarm))
 }
 
 /// Whether its database is about as large as its quota.
 fn is_full(sample: &Sample) -> bool {
     let sizes = sample.metrics().and_then(|metrics| metrics.db_size.zip(metrics.quota));
     sizes.is_some_and(|(size, quota)| size > 0.9 * quota)
+}
+
+/// Before 3.4.16, /health fails during an alarm and gives no reason. A leader without a quorum steps down, so a member
+/// that keeps its leader has one.
+pub fn may_hide_alarm(sample: &Sample) -> bool {
+    let later = sample
+        .metrics_later
+        .as_deref()
+        .filter(|later| later.has_leader == Some(true));
+    let is_old = later
+        .and_then(|later| later.version)
+        .is_some_and(|version| version < Version::new(4, 16));
+    is_old && matches!(&sample.health, Some(Ok(health)) if !health.is_healthy)
+}
+
+/// With a full database, that alarm is NOSPACE.
+pub fn reveal_alarms(facts: &mut Facts) {
+    if facts.samples.iter().any(is_full) {
+        for sample in facts.samples.iter_mut().filter(|sample| may_hide_alarm(sample)) {
+            sample.health = Some(Ok(Health {
+                is_healthy: true,
+                reason: String::new(),
+                alarms: [Alarm::NoSpace].into(),
+            }));
+        }
+    }
 }

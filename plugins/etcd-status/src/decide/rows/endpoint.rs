@@ -81,6 +81,7 @@ pub fn unidentified(sample: &Sample) -> OtherEndpoint {
     OtherEndpoint {
         address: sample.address.clone(),
         id: sample.id(),
+        revision: sample.revision(),
         cluster: sample.status().map(|status| status.cluster),
         reason: fault(sample),
     }

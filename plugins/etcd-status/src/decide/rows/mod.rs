@@ -9,12 +9,15 @@ mod endpoint;
 mod peers;
 mod stopped;
 
-pub use self::endpoint::{address, host, is_loopback};
+pub use self::{
+    alarms::{Alarms, reveal_alarms},
+    endpoint::{address, host, is_loopback},
+};
 use self::{
     endpoint::{member_of, other_endpoint, unidentified},
     peers::PeerView,
 };
-use super::{clusters::Cluster, names::Names};
+use super::{Verdict, clusters::Cluster, names::Names};
 use crate::facts::{Facts, Pod, Sample};
 
 /// The state of a member.
@@ -34,7 +37,7 @@ pub enum State {
     Down,
     /// It was added, but never started.
     Unstarted,
-    /// No endpoint of it is known.
+    /// This machine cannot query it, and other members do not show its state.
     Unknown,
 }
 
@@ -100,9 +103,16 @@ pub struct Row {
     pub alarms: BTreeSet<Alarm>,
     /// `errors` of its status.
     pub errors: Vec<String>,
+    /// Whether the leader received messages from it between two samples. Without any connection, it received none.
+    pub is_heard: Option<bool>,
 }
 
 impl Row {
+    /// Whether nothing shows that it works, and nothing that it has failed.
+    pub fn is_unseen(&self) -> bool {
+        self.state == State::Unknown && self.is_heard.is_none()
+    }
+
     /// Its first client URL, for commands that a person can copy. A URL with characters that a shell interprets is left out.
     pub fn client_url(&self) -> &str {
         let url = self.member.client_urls.first().filter(|url| is_plain(url));
@@ -133,6 +143,8 @@ pub struct OtherEndpoint {
     pub id: Option<Id>,
     /// The cluster ID that it returns.
     pub cluster: Option<Id>,
+    /// The revision of its data.
+    pub revision: Option<i64>,
     /// Why it belongs to no member.
     pub reason: String,
 }
@@ -148,6 +160,8 @@ pub struct Rows {
     pub has_quorum: bool,
     /// The quorum is lost, because etcd does not run on most nodes. Only if no member answers.
     pub stopped: Option<Margin>,
+    /// All alarms, also those of removed members.
+    pub alarms: Alarms,
 }
 
 impl Rows {
@@ -159,6 +173,7 @@ impl Rows {
                 other_endpoints: facts.samples.iter().map(unidentified).collect(),
                 has_quorum: false,
                 stopped: stopped::margin(facts),
+                alarms: Alarms::new(),
             };
         };
         let mut of: BTreeMap<Id, Vec<&Sample>> = BTreeMap::new();
@@ -185,6 +200,7 @@ impl Rows {
             other_endpoints,
             has_quorum,
             stopped: None,
+            alarms: peers.alarms,
         }
     }
 
@@ -210,6 +226,11 @@ impl Rows {
         Margin::new(self.voters().count(), healthy.count())
     }
 
+    /// Whether the current data may be outside of this cluster.
+    pub fn is_disputed(&self, verdict: Verdict) -> bool {
+        is_disputed(verdict, &self.members, &self.other_endpoints)
+    }
+
     /// Members that vote.
     pub fn voters(&self) -> impl Iterator<Item = &Row> {
         self.members.iter().filter(|row| row.votes)
@@ -219,4 +240,10 @@ impl Rows {
     pub fn leader(&self) -> Option<&Row> {
         self.members.iter().find(|row| row.is_leader)
     }
+}
+
+/// See [`Rows::is_disputed`]. The member with the data has no leader if the others have formed a new cluster.
+pub fn is_disputed(verdict: Verdict, members: &[Row], others: &[OtherEndpoint]) -> bool {
+    let newest = members.iter().filter_map(|row| row.revision).max();
+    verdict == Verdict::Split || (newest.is_some() && others.iter().any(|other| other.revision > newest))
 }

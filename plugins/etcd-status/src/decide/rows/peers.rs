@@ -6,7 +6,7 @@ use upkeep_etcd::{Id, Member, client::Fault, metrics::Metrics};
 
 use super::{
     Row, State,
-    alarms::Alarms,
+    alarms::{self, Alarms, may_hide_alarm},
     endpoint::{address, fault, member_of},
 };
 use crate::{
@@ -36,7 +36,11 @@ pub struct PeerView<'a> {
     has_leader_window: bool,
     /// The commit index of the leader.
     commit: Option<u64>,
-    alarms: Alarms,
+    /// The leader that healthy members follow. It can be one that this machine cannot query.
+    followed: Option<Id>,
+    has_quorum: bool,
+    has_metrics: bool,
+    pub alarms: Alarms,
 }
 
 impl<'a> PeerView<'a> {
@@ -65,7 +69,18 @@ impl<'a> PeerView<'a> {
         // The leader's raft index, else its count of committed proposals.
         let by_status = leader.and_then(Sample::status).map(|status| status.index);
         let commit = by_status.or_else(|| leader?.metrics()?.committed.map(|count| count as u64));
+        // Metrics do not name the leader, but only its messages reach a follower.
+        let follows = |sample: &Sample| match sample.status_later.as_ref().or(sample.status()) {
+            Some(status) => status
+                .leader
+                .filter(|id| heard_from(sample).is_none_or(|heard| heard.contains(id))),
+            None => heard_from(sample).filter(|heard| heard.len() == 1)?.pop_first(),
+        };
+        let healthy = || mine().filter(|sample| sample.is_healthy());
         Self {
+            followed: healthy().filter(|_| leader.is_none()).find_map(follows),
+            has_quorum: healthy().next().is_some(),
+            has_metrics: mine().any(|sample| sample.metrics().is_some()),
             main,
             names,
             leader,
@@ -74,14 +89,14 @@ impl<'a> PeerView<'a> {
             has_window: mine().any(|sample| sample.metrics_later.is_some()),
             received_from: received_from.unwrap_or_default(),
             commit,
-            alarms: Alarms::of(mine),
+            alarms: alarms::active(&mine().collect::<Vec<&Sample>>()),
         }
     }
 
     /// The row of a member.
     pub fn row(&self, member: &Member, samples: &[&Sample]) -> Row {
         let best = best(samples);
-        let is_leader = samples.iter().any(|sample| self.is_of_leader(sample));
+        let is_leader = self.followed == Some(member.id) || samples.iter().any(|sample| self.is_of_leader(sample));
         let status = best.and_then(Sample::status);
         let metrics = best.and_then(Sample::metrics);
         let votes = !member.is_learner && !best.is_some_and(is_hidden_learner);
@@ -126,7 +141,19 @@ impl<'a> PeerView<'a> {
             db_size: bytes(status.map(|s| s.db_size), metrics.and_then(|m| m.db_size)),
             db_in_use: bytes(status.map(|s| s.db_in_use), metrics.and_then(|m| m.db_in_use)),
             quota: bytes(status.and_then(|s| s.quota), metrics.and_then(|m| m.quota)),
-            alarms: self.alarms.by(member.id, status),
+            alarms: self
+                .alarms
+                .iter()
+                .filter(|(id, _)| *id == member.id)
+                .map(|(_, alarm)| *alarm)
+                .collect(),
+            is_heard: match self.has_leader_window {
+                true => Some(is_leader || self.received_from.contains(&member.id)),
+                false => {
+                    (best.is_none() && self.has_quorum && self.has_metrics && !self.connected.contains(&member.id))
+                        .then_some(false)
+                }
+            },
             errors: status.map(|status| status.errors.clone()).unwrap_or_default(),
             pod: self.names.pod(member.id).cloned(),
             member: member.clone(),
@@ -145,6 +172,10 @@ impl<'a> PeerView<'a> {
         if !member.is_started() && !answers && self.main.source > Source::Metrics {
             let role = if member.is_learner { "learner" } else { "voter" };
             return (State::Unstarted, format!("added as a {role}, never started"));
+        }
+        if !answers && self.followed == Some(member.id) {
+            let why = best.map_or_else(|| "not queried".to_owned(), fault);
+            return (State::Alive, format!("{why}, but healthy members follow it"));
         }
         let is_alive = self.received_from.contains(&member.id);
         let Some(sample) = best else {
@@ -180,6 +211,14 @@ impl<'a> PeerView<'a> {
         let why = fault(sample);
         if is_alive {
             return (State::Alive, format!("{why}, but the leader receives messages from it"));
+        }
+        // Only the leader exchanges messages with every member.
+        let has_ended = match self.has_metrics {
+            true => !self.connected.contains(&member.id),
+            false => sample.fault() == Some(&Fault::ConnectionRefused),
+        };
+        if self.has_quorum && !self.has_leader_window && !has_ended {
+            return (State::Unknown, why);
         }
         let is_frozen = matches!(sample.fault(), Some(Fault::Timeout | Fault::Other(_)))
             && self.connected.contains(&member.id)
@@ -225,6 +264,12 @@ fn by_metrics(sample: &Sample) -> (State, String) {
         return (
             State::Unhealthy,
             format!("only its metrics answer, requests do not: {fault}"),
+        );
+    }
+    if may_hide_alarm(sample) {
+        return (
+            State::Unknown,
+            "it has a leader, but /health fails: an alarm may be active".to_owned(),
         );
     }
     match &sample.health {

@@ -1,28 +1,28 @@
-//! `etcdctl member list` in an etcd pod, which has the certificates. Only if the names of some members are unknown: metrics contain no
-//! names, and a failed member returns none.
+//! etcdctl in an etcd pod, which has the certificates. The status needs it only if the names of some members are unknown:
+//! metrics contain no names, and a failed member returns none.
 
 use std::{collections::BTreeSet, time::Duration};
 
 use k8s_openapi::api::core::v1::Pod as KubePod;
 use kube::{Api, api::AttachParams};
 use serde::Deserialize;
-use tokio::io::AsyncReadExt as _;
-use upkeep_etcd::{Id, Member, Members};
+use tokio::io::{AsyncRead, AsyncReadExt as _};
+use upkeep_etcd::{Id, Member, Members, StoredMember, client::Fault};
 
 use crate::facts::{Facts, Kubernetes, Pod, Sample};
 
 /// The maximum size of the output, in bytes.
-const MAX_OUTPUT: u64 = 1 << 20;
+const MAX_OUTPUT: u64 = 32 << 20;
 
-/// Adds the member list from one healthy pod if names are missing. An error is ignored: RBAC may deny `pods/exec`.
-pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Facts, left: Duration) {
+/// Adds the member list from one healthy pod if names are missing, or `always`. An error is ignored: RBAC may deny `pods/exec`.
+pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Facts, left: Duration, always: bool) {
     let answered = facts.samples.iter().filter_map(Sample::id).collect::<BTreeSet<Id>>();
     let has_list = |sample: &Sample| sample.local_list().is_some();
     let metrics = facts.samples.iter().filter_map(Sample::metrics);
     let is_nameless = metrics
         .flat_map(|metrics| metrics.known())
         .any(|id| !answered.contains(&id));
-    if !is_nameless || facts.samples.iter().any(has_list) {
+    if !(is_nameless || always) || facts.samples.iter().any(has_list) {
         return;
     }
     // A healthy member has the latest list.
@@ -30,7 +30,7 @@ pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Fact
         .samples
         .iter_mut()
         .filter(|sample| sample.metrics().is_some() && !kubernetes.is_doubtful(sample))
-        .max_by_key(|sample| sample.is_healthy());
+        .max_by_key(|sample| (sample.is_healthy(), sample.claims_to_lead()));
     let Some(sample) = best else { return };
     let mut known = kubernetes.pods.iter();
     let Some(pod) = known.find(|pod| sample.pod.as_ref() == Some(&pod.name)) else {
@@ -46,67 +46,82 @@ pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Fact
 }
 
 async fn list(pods: &Api<KubePod>, pod: &Pod, has_consistency: bool) -> Option<Members> {
-    let file = |flag: &str| pod.flag(flag).map(str::to_owned);
+    let mut arguments = ["--write-out=json", "member", "list"].map(str::to_owned).to_vec();
+    if has_consistency {
+        // The local list, which needs no quorum.
+        arguments.push("--consistency=s".to_owned());
+    }
+    let output = etcdctl(pods, pod, arguments, Duration::from_secs(2)).await.ok()?;
+    read(&String::from_utf8_lossy(&output))
+}
+
+/// Runs etcdctl against the member of the pod, and returns its stdout.
+pub async fn etcdctl(
+    pods: &Api<KubePod>,
+    pod: &Pod,
+    arguments: Vec<String>,
+    limit: Duration,
+) -> Result<Vec<u8>, Fault> {
+    let file = |flag: &str| {
+        pod.flag(flag)
+            .ok_or_else(|| Fault::Other(format!("pod {} has no flag --{flag}", pod.name)))
+    };
+    let url = pod
+        .flag("advertise-client-urls")
+        .and_then(|urls| urls.split(',').next());
     let mut command = vec![
         "etcdctl".to_owned(),
-        format!(
-            "--endpoints={}",
-            pod.flag("advertise-client-urls").unwrap_or("https://127.0.0.1:2379")
-        ),
+        format!("--endpoints={}", url.unwrap_or("https://127.0.0.1:2379")),
         format!("--cacert={}", file("trusted-ca-file")?),
         format!("--cert={}", file("cert-file")?),
         format!("--key={}", file("key-file")?),
-        "--command-timeout=2s".to_owned(),
-        "--write-out=json".to_owned(),
-        "member".to_owned(),
-        "list".to_owned(),
+        format!("--command-timeout={}s", limit.as_secs()),
     ];
-    if has_consistency {
-        // The local list, which needs no quorum.
-        command.push("--consistency=s".to_owned());
+    command.extend(arguments);
+    let params = AttachParams::default()
+        .stdin(false)
+        .stderr(true)
+        .stdout(true)
+        .max_stdout_buf_size(64 << 10);
+    let process = pods.exec(&pod.name, command, &params).await;
+    let mut process = process.map_err(|error| Fault::Other(upkeep::error::describe(&error)))?;
+    let status = process.take_status().ok_or(Fault::Closed)?;
+    let (stdout, stderr) = futures::try_join!(output(process.stdout()), output(process.stderr()))?;
+    let status = status.await.ok_or(Fault::Closed)?;
+    if status.status.as_deref() == Some("Success") {
+        return Ok(stdout);
     }
-    let params = AttachParams::default().stdin(false).stderr(false).stdout(true);
-    let mut process = pods.exec(&pod.name, command, &params).await.ok()?;
-    let mut text = String::new();
-    process
-        .stdout()?
-        .take(MAX_OUTPUT)
-        .read_to_string(&mut text)
+    let stderr = String::from_utf8_lossy(&stderr);
+    let said = stderr
+        .lines()
+        .rfind(|line| !line.is_empty())
+        .or(status.message.as_deref());
+    Err(Fault::Other(
+        said.unwrap_or("etcdctl failed")
+            .trim_start_matches("Error: ")
+            .to_owned(),
+    ))
+}
+
+async fn output(pipe: Option<impl AsyncRead + Unpin>) -> Result<Vec<u8>, Fault> {
+    let (mut pipe, mut bytes) = (pipe.ok_or(Fault::Closed)?.take(MAX_OUTPUT), Vec::new());
+    pipe.read_to_end(&mut bytes)
         .await
-        .ok()?;
-    read(&text)
+        .map_err(|error| Fault::from(&error))?;
+    match pipe.limit() {
+        0 => Err(Fault::Other("the answer is too large".to_owned())),
+        _ => Ok(bytes),
+    }
 }
 
 #[derive(Deserialize)]
 struct Answer {
-    members: Vec<Listed>,
-}
-
-/// The JSON of etcdctl leaves out empty and false values.
-#[derive(Deserialize)]
-struct Listed {
-    #[serde(rename = "ID")]
-    id: u64,
-    #[serde(default)]
-    name: String,
-    #[serde(default, rename = "peerURLs")]
-    peer_urls: Vec<String>,
-    #[serde(default, rename = "clientURLs")]
-    client_urls: Vec<String>,
-    #[serde(default, rename = "isLearner")]
-    is_learner: bool,
+    members: Vec<StoredMember>,
 }
 
 fn read(text: &str) -> Option<Members> {
     let answer: Answer = serde_json::from_str(text).ok()?;
-    let members = answer.members.into_iter().map(|member| Member {
-        id: Id(member.id),
-        name: member.name,
-        peer_urls: member.peer_urls,
-        client_urls: member.client_urls,
-        is_learner: member.is_learner,
-    });
-    Some(members.collect())
+    Some(answer.members.into_iter().map(Member::from).collect())
 }
 
 #[cfg(test)]

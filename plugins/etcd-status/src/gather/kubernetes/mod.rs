@@ -14,7 +14,8 @@ use upkeep::{
 use upkeep_etcd::without_user;
 
 pub use self::forward::route;
-use crate::facts::{Kubernetes, Listed, Node, Pod, flag};
+use super::config;
+use crate::facts::{ETCD_ROLE, Kubernetes, Layout, Listed, Node, Pod, flag};
 
 /// The namespace of static pods.
 pub const NAMESPACE: &str = "kube-system";
@@ -104,15 +105,21 @@ fn is_etcd(pod: &KubePod) -> bool {
 /// Control plane nodes.
 async fn control_planes(connection: &Connection) -> Listed<Vec<Node>> {
     let nodes: Api<KubeNode> = Api::all(connection.client.clone());
-    let params = ListParams::default().labels(CONTROL_PLANE);
-    let found = pages(
-        async |page| nodes.list(&page).await,
-        params,
-        PAGE,
-        |_, node| Some(self::node(node)),
-    )
-    .await;
-    found.map_err(|error| error::describe(&error))
+    let labelled = async |labels: &str| {
+        let params = ListParams::default().labels(labels);
+        pages(
+            async |page| nodes.list(&page).await,
+            params,
+            PAGE,
+            |_, node| Some(self::node(node)),
+        )
+        .await
+    };
+    let only_etcd = format!("{ETCD_ROLE},!{CONTROL_PLANE}");
+    let found = futures::try_join!(labelled(CONTROL_PLANE), labelled(&only_etcd));
+    found
+        .map(|(one, other)| [one, other].concat())
+        .map_err(|error| error::describe(&error))
 }
 
 /// The nodes with these names, or the control plane nodes if there are no names.
@@ -153,6 +160,13 @@ async fn node_names(connection: &Connection) -> Listed<BTreeSet<String>> {
 fn node(node: KubeNode) -> Node {
     let name = node.name_any();
     let ssh = upkeep::ssh::address(&node, &[]).map(|(address, _)| address);
+    let of_cluster_api = |key: &str| node.annotations().get(&format!("cluster.x-k8s.io/{key}")).cloned();
+    let machine = of_cluster_api("machine").map(|name| {
+        (
+            of_cluster_api("cluster-namespace").unwrap_or_else(|| "NAMESPACE".to_owned()),
+            name,
+        )
+    });
     let labels = node.metadata.labels.unwrap_or_default();
     let status = node.status.unwrap_or_default();
     let addresses = status
@@ -167,6 +181,7 @@ fn node(node: KubeNode) -> Node {
         zone: labels.get(ZONE).cloned(),
         os_image: status.node_info.map(|info| info.os_image).unwrap_or_default(),
         labels: labels.into_keys().collect(),
+        machine,
     }
 }
 
@@ -179,7 +194,19 @@ fn pod(pod: KubePod) -> Pod {
         .into_iter()
         .flatten()
         .map(|container| container.restart_count);
+    let mut command = command(container);
+    let layout = match pod
+        .annotations()
+        .contains_key("kubeadm.kubernetes.io/etcd.advertise-client-urls")
+    {
+        true => Layout::Kubeadm,
+        false => Layout::of_paths(&command),
+    };
+    command.extend(config::of_rke2_pod(&command, status.pod_ip.as_deref()));
+    let owner = pod.owner_references().iter().find(|owner| owner.kind != "Node");
     Pod {
+        layout,
+        owner: owner.map(|owner| format!("{}/{}", owner.kind, owner.name)),
         namespace: pod.namespace().unwrap_or_default(),
         name: pod.name_any(),
         node: pod
@@ -189,7 +216,7 @@ fn pod(pod: KubePod) -> Pod {
             .unwrap_or_default(),
         ip: status.pod_ip,
         phase: status.phase.unwrap_or_default(),
-        command: command(container),
+        command,
         liveness: probe,
         restarts: restarts.sum(),
     }

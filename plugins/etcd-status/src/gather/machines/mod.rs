@@ -8,14 +8,17 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use upkeep::ssh::{Evidence, Host, HostError};
-use upkeep_etcd::client::{Client, Handshakes};
+use upkeep_etcd::{
+    Member, StoredMember,
+    client::{Client, Handshakes},
+};
 
 use self::{
     raw::Raw,
     script::{PATHS, READ},
     tunnel::{Server, route},
 };
-use super::{Collector, Endpoint, Target, parse};
+use super::{Collector, Endpoint, MAX_ENDPOINTS, Target, parse};
 use crate::facts::{Local, Machine, Pod, Sample, Via};
 
 /// The client port of etcd on its own node.
@@ -115,6 +118,23 @@ impl Reached {
             targets.push(target(Via::ClientPort, advertised(pod).address(), &client, handshakes));
         }
         targets
+    }
+
+    /// Adds the member list from the peer port. A member that starts without a quorum serves no clients.
+    pub async fn add_list(&self, samples: &mut [Sample], limit: Duration) -> Option<()> {
+        let pod = self.local()?.pod.as_ref()?;
+        let sample = samples
+            .iter_mut()
+            .find(|sample| sample.pod.as_ref() == Some(&pod.name) && sample.status.is_none() && sample.answers())?;
+        let url = pod.flag("initial-advertise-peer-urls")?.split(',').next()?;
+        let page = self
+            .client_of(&parse(url, true).ok()?, limit)
+            .page("/members")
+            .await
+            .ok()?;
+        let members: Vec<StoredMember> = serde_json::from_str(&page.text).ok()?;
+        sample.local_list = Some(Ok(members.into_iter().take(MAX_ENDPOINTS).map(Member::from).collect()));
+        Some(())
     }
 
     /// Whether other members can be queried through this node.

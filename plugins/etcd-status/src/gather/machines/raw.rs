@@ -1,14 +1,18 @@
 //! What the script printed about a node, including the key of a client certificate, and the facts in it.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path};
 
+use k8s_openapi::api::core::v1::{HostPathVolumeSource, VolumeMount};
 use serde::Deserialize;
 use upkeep::ssh::{Section, sections};
 use upkeep::tls::{Shown, Tls, Trust, identity, roots};
 use upkeep_etcd::client::Handshakes;
 
 use super::script::{CLIENT, FILE, LOGS, OUTPUT, PATHS};
-use crate::facts::{Disk, Folder, Local, Manifest, Pod};
+use crate::{
+    facts::{Disk, Folder, INSTALLERS, Layout, Local, MANIFESTS, Manifest, Pod, RESTORE, flag},
+    gather::config,
+};
 
 /// Lines of the log that are kept.
 const LINES: usize = 200;
@@ -30,6 +34,8 @@ pub struct Raw {
     /// Seconds since 1970, at the beginning and at the end of the script.
     clocks: Vec<i64>,
     processes: Vec<Vec<String>>,
+    /// The server of k3s runs, which contains etcd.
+    has_k3s: bool,
     folders: BTreeMap<String, Folder>,
     files: BTreeMap<String, File>,
 }
@@ -49,6 +55,7 @@ impl Raw {
             match section.kind.as_str() {
                 "user" => raw.user = text.into_owned(),
                 "kubelet" => raw.kubelet = text.into_owned(),
+                "k3s" => raw.has_k3s = true,
                 "tool" => raw.tool = text.into_owned(),
                 "clock" => raw.clocks.extend(text.parse::<i64>()),
                 // A process that has just ended has no command line.
@@ -95,6 +102,13 @@ impl Raw {
     pub fn missing(&self, local: &Local) -> Vec<String> {
         let flag = |name: &str| local.flag(name).map(str::to_owned);
         let mut wanted = vec![local.data().to_owned(), local.snap(), local.wal()];
+        // The manifests of other static pods can be beside a copy.
+        let folder = local.manifests.first().map(Manifest::folder);
+        wanted.extend(
+            folder
+                .filter(|folder| !folder.starts_with("/etc/kubernetes/"))
+                .map(str::to_owned),
+        );
         wanted.extend(["trusted-ca-file", "peer-cert-file"].into_iter().filter_map(flag));
         if self.client_files(local).is_none() {
             wanted.extend(["cert-file", "key-file"].into_iter().filter_map(flag));
@@ -110,7 +124,10 @@ impl Raw {
         let content = |path: &str| Some(self.files.get(path)?.content.as_slice());
         let ca = content(local.flag("trusted-ca-file").unwrap_or(CLIENT[0]))?;
         let own = || Some((content(local.flag("cert-file")?)?, content(local.flag("key-file")?)?));
-        let (certificate, key) = content(CLIENT[1]).zip(content(CLIENT[2])).or_else(own)?;
+        let of_kubeadm = content(CLIENT[1])
+            .zip(content(CLIENT[2]))
+            .filter(|_| local.layout().installer().is_none());
+        let (certificate, key) = of_kubeadm.or_else(own)?;
         Some([ca, certificate, key])
     }
 
@@ -129,12 +146,15 @@ impl Raw {
         let mut manifests: Vec<Manifest> = self.files.iter().filter_map(manifest).collect();
         manifests.sort_by_key(Manifest::rank);
         let command = self.processes.first().or(manifests.first().map(|first| &first.command));
-        let pod = command.map(|command| Pod {
+        let settings = self.settings(command);
+        let is_embedded = self.has_k3s && settings.as_ref().is_some_and(|(layout, _)| *layout == Layout::K3s);
+        let pod = settings.map(|(layout, command)| Pod {
+            layout,
             // As the kubelet names it.
             name: format!("etcd-{node}"),
             node: node.to_owned(),
             ip: Some(address.to_owned()),
-            command: command.clone(),
+            command,
             ..Pod::default()
         });
         let certificates = self.files.iter().map(|(path, file)| (path, Shown::all(&file.content)));
@@ -149,7 +169,11 @@ impl Raw {
         };
         Local {
             is_root: self.user == "0",
-            is_running: !self.processes.is_empty(),
+            is_running: is_embedded || !self.processes.is_empty(),
+            restore: self
+                .files
+                .get(RESTORE)
+                .map(|file| serde_json::from_slice(&file.content).unwrap_or_default()),
             pod,
             manifests,
             folders: self.folders.clone(),
@@ -159,6 +183,17 @@ impl Raw {
             has_only_etcdctl: self.tool.ends_with("/etcdctl"),
             clock,
         }
+    }
+
+    /// The installer and the flags of the member. A command line with a data directory needs no file, which may be old.
+    fn settings(&self, command: Option<&Vec<String>>) -> Option<(Layout, Vec<String>)> {
+        let needs_file = command.is_none_or(|command| flag(command, "data-dir").is_none());
+        let by_file = INSTALLERS.iter().filter(|_| needs_file).find_map(|installer| {
+            let mut flags = config::flags(&String::from_utf8_lossy(&self.files.get(installer.config)?.content));
+            flags.extend(command.into_iter().flatten().cloned());
+            Some((installer.layout, flags))
+        });
+        by_file.or_else(|| command.map(|command| (Layout::of_paths(command), command.clone())))
     }
 
     /// The end of the latest log, without the time and the stream that the container runtime adds to each line.
@@ -189,12 +224,28 @@ impl Raw {
 /// The part of a manifest that matters here.
 #[derive(Deserialize)]
 struct StaticPod {
+    #[serde(default)]
+    metadata: Metadata,
     spec: Spec,
+}
+
+#[derive(Default, Deserialize)]
+struct Metadata {
+    name: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Volume {
+    name: String,
+    #[serde(rename = "hostPath")]
+    host_path: Option<HostPathVolumeSource>,
 }
 
 #[derive(Deserialize)]
 struct Spec {
     containers: Vec<Container>,
+    #[serde(default)]
+    volumes: Vec<Volume>,
 }
 
 #[derive(Deserialize)]
@@ -203,23 +254,42 @@ struct Container {
     command: Vec<String>,
     #[serde(default)]
     args: Vec<String>,
+    #[serde(default, rename = "volumeMounts")]
+    mounts: Vec<VolumeMount>,
 }
 
 /// A manifest of etcd.
 fn manifest((path, file): (&String, &File)) -> Option<Manifest> {
-    if !path.ends_with("/etcd.yaml") {
+    // The kubelet reads all files in its folder, whatever their names are.
+    let is_usual = path.ends_with("/etcd.yaml");
+    if !is_usual && !path.starts_with(MANIFESTS) {
         return None;
     }
     let text = String::from_utf8_lossy(&file.content);
     let pod: StaticPod = serde_yaml::from_str(&text).ok()?;
+    if !is_usual && pod.metadata.name.as_deref() != Some("etcd") {
+        return None;
+    }
     let container = pod.spec.containers.into_iter().next()?;
     let command: Vec<String> = container.command.into_iter().chain(container.args).collect();
+    let data = flag(&command, "data-dir").unwrap_or_default();
+    let has_mapped_data = container
+        .mounts
+        .iter()
+        .filter(|mount| Path::new(data).starts_with(&mount.mount_path))
+        .any(|mount| {
+            let volume = pod.spec.volumes.iter().find(|volume| volume.name == mount.name);
+            volume
+                .and_then(|volume| volume.host_path.as_ref())
+                .is_none_or(|host| Path::new(&host.path) != Path::new(&mount.mount_path))
+        });
     // With aliases, a small file can have a command of many megabytes.
     let length: usize = command.iter().map(String::len).sum();
     (length <= FILE).then(|| Manifest {
         path: path.clone(),
         modified: file.modified,
         command,
+        has_mapped_data,
     })
 }
 

@@ -2,6 +2,8 @@
 
 use upkeep::ssh::Script;
 
+use crate::facts::{INSTALLERS, RESTORE};
+
 /// Prints the user, the clock, the state of the kubelet, where `crictl` is (or else `etcdctl`) and the processes of etcd,
 /// then the files and folders that the input names, one pattern in each line. It changes nothing.
 ///
@@ -20,11 +22,13 @@ section user '' "$(id -u)"
 section kubelet '' "$(systemctl is-active kubelet 2>/dev/null)"
 section tool '' "$(command -v crictl || command -v etcdctl)"
 net=$(readlink /proc/self/ns/net)
-data=$(stat -c %u /var/lib/etcd 2>/dev/null)
+data=$(stat -c %u /var/lib/rancher/rke2/server/db/etcd 2>/dev/null || stat -c %u /var/lib/etcd 2>/dev/null)
 for comm in /proc/[0-9]*/comm; do
 	name=
 	read -r name <"$comm"
-	if [ "$name" = etcd ]; then
+	if [ "$name" = k3s-server ] && [ "$(stat -c %u "$comm") $(readlink "${comm%/comm}/ns/net")" = "0 $net" ]; then
+        section k3s '' ''
+    elif [ "$name" = etcd ]; then
 		process=${comm%/comm}
 		case "$(stat -c %u "$process") $(readlink "$process/ns/net") $(readlink "$process/exe")" in
 		"0  " | "0 $net "*/etcd* | "$data  " | "$data $net "*/etcd*)
@@ -67,8 +71,16 @@ pub const CLIENT: [&str; 3] = [
 /// The log of etcd, one file for each start.
 pub const LOGS: &str = "/var/log/pods/kube-system_etcd-";
 
-/// The files and folders of kubeadm, and where people put manifests to stop etcd.
-pub const PATHS: [&str; 15] = [
+/// The settings of other installers, the files and folders of kubeadm, and where people put manifests to stop etcd.
+pub const PATHS: [&str; 23] = [
+    INSTALLERS[0].config,
+    INSTALLERS[1].config,
+    INSTALLERS[2].config,
+    RESTORE,
+    "/etc/kubernetes/manifests/*",
+    "/etc/kubernetes/pki/etcd",
+    "/etc/kubernetes/pki/etcd/server.crt",
+    "/etc/kubernetes/pki/apiserver-etcd-client.crt",
     "/etc/kubernetes/*/",
     "/etc/kubernetes/etcd.yaml",
     "/etc/kubernetes/*/etcd.yaml",

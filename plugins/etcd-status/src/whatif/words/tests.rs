@@ -25,6 +25,7 @@ fn topology() -> Topology {
     };
     let ids = [0xa1, 0xa2, 0xb3];
     Topology {
+        unseen: Vec::new(),
         cluster: Cluster {
             members: ids.into_iter().map(state).collect(),
             leader: Some(Id(0xa1)),

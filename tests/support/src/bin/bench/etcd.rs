@@ -124,7 +124,7 @@ pub fn median(times: impl Iterator<Item = Duration>) -> Duration {
 }
 
 /// The peak of resident memory, in MiB. It polls without a pause, because the process ends soon.
-fn peak(mut command: Command) -> f64 {
+pub fn peak(mut command: Command) -> f64 {
     let mut child = command
         .stdout(Stdio::null())
         .stderr(Stdio::null())

@@ -16,6 +16,7 @@
 #![allow(clippy::print_stdout, clippy::print_stderr, clippy::expect_used)]
 
 mod cni;
+mod database;
 mod etcd;
 mod floor;
 mod hosts;
@@ -38,7 +39,7 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 4] = ["cni", "etcd", "hosts", "stuck"];
+const SEPARATE: [&str; 5] = ["cni", "database", "etcd", "hosts", "stuck"];
 
 fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
@@ -65,6 +66,10 @@ fn main() {
     println!("fixed calculation before: {} ms", fixed_loop().as_millis());
     if wanted("etcd") {
         etcd::etcd(&etcd_status, before(&etcd_status).as_deref());
+        println!();
+    }
+    if wanted("database") {
+        database::database(&etcd_status);
         println!();
     }
     if wanted("hosts") {

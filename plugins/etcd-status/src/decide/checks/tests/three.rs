@@ -11,7 +11,7 @@ use upkeep_etcd::{
 
 use crate::{
     decide::{Diagnosis, Finding, decide},
-    facts::{Facts, Sample, Via},
+    facts::{Credentials, Facts, Layout, Sample, Via},
 };
 
 /// Three healthy members. The first one is the leader.
@@ -41,6 +41,10 @@ impl Three {
         let facts = Facts {
             samples,
             began: Timestamp::from_second(1_800_000_000).unwrap(),
+            credentials: Credentials {
+                layout: Layout::Kubeadm,
+                ..Credentials::default()
+            },
             ..Facts::default()
         };
         Self { facts, list }

@@ -1,0 +1,10 @@
+//! Runs operations: look, plan, confirm, lock, one step, and again.
+
+mod lock;
+mod node;
+mod runner;
+pub mod snapshot;
+mod steps;
+mod usage;
+
+pub use self::{runner::operate, usage::usage};

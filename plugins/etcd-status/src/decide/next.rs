@@ -1,0 +1,51 @@
+//! The operation of this plugin that fixes the findings.
+
+use upkeep::ui::{command, given_flags};
+use upkeep_etcd::metrics::Alarm;
+
+use super::{Diagnosis, Verdict, advice::Owner};
+use crate::facts::{Facts, Layout};
+
+const ACCESS: [&str; 12] = [
+    "endpoints",
+    "cacert",
+    "cert",
+    "key",
+    "etcd-user",
+    "ssh",
+    "ssh-identity",
+    "ssh-user",
+    "ssh-port",
+    "ssh-option",
+    "ssh-host",
+    "sudo",
+];
+
+/// A command of this plugin that reaches etcd in the same way as this run.
+pub fn own_command(words: &[&str]) -> String {
+    let flags = given_flags(&ACCESS);
+    command(
+        "kubectl etcd-status",
+        words.iter().copied().chain(flags.iter().map(String::as_str)),
+    )
+}
+
+impl Diagnosis {
+    /// The command that helps against the worst findings, if there is one.
+    pub fn next(&self, facts: &Facts) -> Option<String> {
+        let has = |ids: &[&str]| self.findings.iter().any(|finding| ids.contains(&finding.id));
+        let has_alarm = |alarm: Alarm| self.alarms.iter().any(|(_, active)| *active == alarm);
+        let can_repair_nodes = facts.layout() == Layout::Kubeadm && !facts.machines.is_empty();
+        let word = match self.verdict {
+            Verdict::Split => return None,
+            _ if has_alarm(Alarm::Corrupt) || has(&["H1"]) => return None,
+            Verdict::Lost | Verdict::ReadOnly => "recover",
+            _ if can_repair_nodes && has(&["M12", "C1", "C3", "C4"]) => "recover",
+            _ if has(&["M1"]) && Owner::of(facts, &self.rows).is_none() => "recover",
+            _ if has(&["D3"]) => "usage",
+            Verdict::Ok if has(&["D1", "D2", "D4"]) => "defrag",
+            _ => return None,
+        };
+        Some(own_command(&[word]))
+    }
+}

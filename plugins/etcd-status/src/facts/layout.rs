@@ -1,0 +1,115 @@
+//! How etcd was installed, and where each installer keeps its files.
+
+use serde::Serialize;
+
+use super::{Facts, Sample};
+
+/// How etcd was installed. If the signs differ, the first one counts: Kubespray also runs kubeadm.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Layout {
+    /// A static pod that RKE2 writes.
+    Rke2,
+    /// Inside the process of k3s.
+    K3s,
+    /// A unit of systemd, as in Kubespray.
+    Systemd,
+    /// Static pods of kubeadm.
+    Kubeadm,
+    /// Outside of the cluster.
+    External,
+    /// Nothing shows the installer.
+    #[default]
+    Unknown,
+}
+
+/// The defaults of an installer other than kubeadm.
+#[derive(Debug)]
+pub struct Installer {
+    pub layout: Layout,
+    /// Part of the paths of its certificates.
+    pub mark: &'static str,
+    /// The file with the settings of the member.
+    pub config: &'static str,
+    /// The file in which operators change them.
+    pub settings: &'static str,
+    pub unit: &'static str,
+}
+
+pub const INSTALLERS: [Installer; 3] = [
+    Installer {
+        layout: Layout::Rke2,
+        mark: "/rke2/server/",
+        config: "/var/lib/rancher/rke2/server/db/etcd/config",
+        settings: "/etc/rancher/rke2/config.yaml",
+        unit: "rke2-server",
+    },
+    Installer {
+        layout: Layout::K3s,
+        mark: "/k3s/server/",
+        config: "/var/lib/rancher/k3s/server/db/etcd/config",
+        settings: "/etc/rancher/k3s/config.yaml",
+        unit: "k3s",
+    },
+    Installer {
+        layout: Layout::Systemd,
+        mark: "/etc/ssl/etcd/ssl/",
+        config: "/etc/etcd.env",
+        settings: "/etc/etcd.env",
+        unit: "etcd",
+    },
+];
+
+impl Layout {
+    /// By the paths in flags.
+    pub(crate) fn of_paths(words: &[String]) -> Self {
+        let has = |mark: &str| words.iter().any(|word| word.contains(mark));
+        match INSTALLERS.iter().find(|installer| has(installer.mark)) {
+            Some(installer) => installer.layout,
+            None if has("/etc/kubernetes/pki/etcd/") => Self::Kubeadm,
+            None => Self::Unknown,
+        }
+    }
+
+    pub(crate) fn installer(self) -> Option<&'static Installer> {
+        INSTALLERS.iter().find(|installer| installer.layout == self)
+    }
+
+    /// The program of a distribution that manages the members itself.
+    pub(crate) fn distribution(self) -> Option<&'static str> {
+        match self {
+            Self::K3s => Some("k3s"),
+            Self::Rke2 => Some("rke2"),
+            _ => None,
+        }
+    }
+}
+
+impl Facts {
+    /// How etcd was installed.
+    pub fn layout(&self) -> Layout {
+        let mut signs: Vec<Layout> = vec![self.credentials.layout];
+        let vars = self.samples.iter().filter_map(Sample::vars);
+        signs.extend(vars.map(|vars| Layout::of_paths(&vars.cmdline)));
+        let locals = self.machines.iter().filter_map(|machine| machine.local.as_ref().ok());
+        signs.extend(locals.map(|local| local.layout()));
+        if let Some(kubernetes) = &self.kubernetes {
+            let version = kubernetes.version.as_deref().unwrap_or_default();
+            signs.extend(version.contains("+k3s").then_some(Layout::K3s));
+            signs.extend(version.contains("+rke2").then_some(Layout::Rke2));
+            let pods = kubernetes.pods.iter().filter(|pod| !kubernetes.is_worker(&pod.node));
+            signs.extend(pods.map(|pod| pod.layout));
+            if kubernetes.pods.is_empty() && !kubernetes.etcd_servers.is_empty() {
+                // The control plane nodes have the files of kubeadm, but etcd is not its own.
+                let has_manifest = self
+                    .machines
+                    .iter()
+                    .flat_map(|machine| &machine.local)
+                    .any(|local| !local.manifests.is_empty());
+                signs.retain(|sign| *sign != Layout::Kubeadm || has_manifest);
+                signs.push(Layout::External);
+            }
+        }
+        signs.into_iter().min().unwrap_or_default()
+    }
+}

@@ -1,0 +1,29 @@
+//! The record of a restore that has begun. Each of its nodes keeps it until the end.
+
+use serde::{Deserialize, Serialize};
+
+/// The path on a node.
+pub const RESTORE: &str = "/etc/kubernetes/kubectl-upkeep/restore.json";
+
+/// A restore that has begun.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Restore {
+    /// [`Restore::VERSION`]. It is 0 if the file cannot be read.
+    pub version: u8,
+    /// The value of `--from`.
+    pub from: String,
+    /// The SHA-256 of the snapshot. Nothing if the data come from a member.
+    pub checksum: Option<String>,
+    /// When it began. It makes the cluster ID new, and is part of the names of old data folders.
+    pub token: String,
+    /// By how much the revision rises.
+    pub bump: i64,
+    /// The peer URLs of the new cluster. The first member gets the data, and the others join it.
+    pub peer_urls: Vec<String>,
+}
+
+impl Restore {
+    /// The format.
+    pub const VERSION: u8 = 1;
+}

@@ -1,0 +1,48 @@
+//! The health of etcd and safe changes of it: `kubectl etcd-status`, and the same for other plugins.
+//!
+//! [`Access::open`] prepares the connections, [`Access::diagnose`] reads the status, and [`operate`] makes a change.
+
+mod access;
+mod act;
+mod advisories;
+mod catalogue;
+mod cli;
+mod decide;
+mod facts;
+mod gather;
+mod hosts;
+mod options;
+mod plan;
+mod render;
+mod run;
+mod whatif;
+
+use std::process::ExitCode;
+
+use clap::CommandFactory as _;
+
+pub use self::{
+    access::Access,
+    act::{
+        operate,
+        snapshot::{save as save_snapshot, verify as verify_snapshot},
+        usage,
+    },
+    decide::{Diagnosis, Row, State, Verdict},
+    facts::{Facts, Layout, Usage},
+    options::{Consent, Options},
+    plan::{NewMember, Operation, Snapshot},
+    render::operation::Report,
+    whatif::Topology,
+};
+
+/// The program `kubectl-etcd_status`.
+pub fn main() -> ExitCode {
+    if let Some(code) = upkeep::complete::intercept(cli::Cli::command()) {
+        return code;
+    }
+    let has_endpoints = std::env::var_os("ETCDCTL_ENDPOINTS").is_some_and(|urls| !urls.is_empty());
+    let cli: cli::Cli = upkeep::args::parse_from(cli::etcdctl::translate(std::env::args_os().collect(), has_endpoints));
+    let ui = upkeep::ui::Ui::from_env();
+    upkeep::run(&ui, run::run(&cli, &ui))
+}

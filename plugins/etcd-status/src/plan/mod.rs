@@ -1,0 +1,112 @@
+//! The steps that remain of an operation, from the current state. Pure.
+//!
+//! Only the first step runs; then the plan is made again. So each step is checked directly before, a second run
+//! continues, and an empty plan verifies the result.
+
+mod certificates;
+mod cluster;
+mod goal;
+mod members;
+mod recover;
+mod restore;
+mod space;
+mod step;
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use upkeep::{Error, Result};
+
+pub use self::{
+    cluster::{Cluster, Node},
+    goal::{Goal, NewMember, Operation, Snapshot},
+    step::{Action, Step, Task},
+};
+use crate::decide::own_command;
+
+/// What remains to be done.
+#[derive(Debug, Clone, Default)]
+pub struct Plan {
+    pub steps: Vec<Step>,
+    pub warnings: Vec<String>,
+    /// For the end: why there was nothing to do, or what the user does next.
+    pub notes: Vec<String>,
+}
+
+/// What this run has done. The state does not show all of it.
+#[derive(Debug, Clone, Default)]
+pub struct History {
+    pub steps: Vec<Step>,
+    pub elapsed: Duration,
+}
+
+impl History {
+    fn has(&self, is_it: impl Fn(&Action) -> bool) -> bool {
+        self.steps.iter().any(|step| is_it(&step.action))
+    }
+}
+
+/// Each step changes `cluster`, so that the rules of the next one see its result.
+struct Planner<'a> {
+    cluster: Cluster,
+    history: &'a History,
+    plan: Plan,
+}
+
+/// # Errors
+/// A refusal of any step.
+pub fn plan(goal: &Goal, cluster: &Cluster, history: &History) -> Result<Plan> {
+    let mut planner = Planner {
+        cluster: cluster.clone(),
+        history,
+        plan: Plan::default(),
+    };
+    if !matches!(goal, Goal::Recover | Goal::Restore(_)) {
+        cluster.check_quorum()?;
+    }
+    match goal {
+        Goal::MoveLeader { from, to } => planner.move_leader(*from, *to)?,
+        Goal::Remove(id) => planner.remove(*id)?,
+        Goal::Add { new, learner } => planner.add(new, *learner)?,
+        Goal::Promote(id) => planner.promote(*id)?,
+        Goal::Update(id, url) => planner.update(*id, url)?,
+        Goal::Replace { old, new, .. } => planner.replace(*old, new)?,
+        Goal::Defrag(only) => planner.defrag(*only)?,
+        Goal::Recover => planner.recover()?,
+        Goal::Restore(restoring) => planner.restore(restoring)?,
+    }
+    Ok(planner.plan)
+}
+
+impl Planner<'_> {
+    fn push(&mut self, member: &str, action: Action) -> &mut Step {
+        let at = self.plan.steps.len();
+        self.plan.steps.push(Step {
+            member: member.to_owned(),
+            action,
+            after: None,
+            risk: None,
+        });
+        &mut self.plan.steps[at]
+    }
+
+    fn wait(&mut self, member: &str, until: &'static str) {
+        self.push(
+            member,
+            Action::Wait {
+                until,
+                hints: Vec::new(),
+            },
+        );
+    }
+
+    fn on(&mut self, node: &Node, task: Task) -> &mut Step {
+        self.push(&node.name, Action::OnNode(task))
+    }
+}
+
+/// A refusal whose reason the status explains.
+fn refusal(why: impl Into<String>) -> Error {
+    Error::refused(why).hint(format!("the status shows the reason: '{}'", own_command(&[])))
+}

@@ -1,0 +1,349 @@
+//! `recover --from`: stops all members, gives one the data, and lets the others join it as learners.
+
+use upkeep::{Error, Result};
+use upkeep_etcd::{Member, metrics::Alarm};
+
+use super::{
+    Action, Cluster, Node, Planner, Snapshot, Task,
+    cluster::{Life, Peer},
+    goal::Joiner,
+    refusal,
+};
+use crate::{
+    decide::own_command,
+    facts::{Layout, RESTORE, Restore},
+};
+
+/// The time in names of folders.
+pub const TIME: &str = "%Y%m%dT%H%M%SZ";
+/// Clients of Kubernetes must never see a revision twice. This covers a week with 1,500 writes a second.
+const BUMP: i64 = 1_000_000_000;
+
+#[derive(Debug, Clone)]
+pub struct Restoring {
+    pub record: Restore,
+    warnings: Vec<String>,
+}
+
+impl Restoring {
+    pub fn of(cluster: &Cluster, from: &str, powered_off: &[String], snapshot: Option<Snapshot>) -> Result<Self> {
+        if cluster.layout != Layout::Kubeadm || cluster.nodes.is_empty() {
+            let error = Error::refused("a restore needs root on the nodes of a kubeadm cluster");
+            let error = cluster
+                .access
+                .iter()
+                .fold(error, |error, (why, _)| error.caused_by(why));
+            return Err(cluster.by_hand(
+                error,
+                cluster
+                    .find(from)
+                    .ok()
+                    .filter(|peer| peer.votes)
+                    .or(cluster.ranked().first().copied()),
+            ));
+        }
+        let checksum = snapshot.as_ref().map(|snapshot| snapshot.checksum.clone());
+        let records = || cluster.nodes.iter().filter_map(|node| node.local.restore.as_ref());
+        if records().any(|record| record.version != Restore::VERSION) {
+            return Err(Error::refused(format!("cannot read {RESTORE} on a node"))
+                .hint("continue with the version of the plugin that began the restore"));
+        }
+        let latest = records().max_by_key(|record| &record.token);
+        if let Some(record) =
+            latest.filter(|record| record.checksum == checksum && (checksum.is_some() || record.from == from))
+        {
+            return Ok(Self {
+                record: Restore {
+                    from: from.to_owned(),
+                    ..record.clone()
+                },
+                warnings: Vec::new(),
+            });
+        }
+        let mut warnings: Vec<String> = Vec::new();
+        let old = old_members(cluster, snapshot.as_ref());
+        let mut peer_urls = prove_stoppable(cluster, &old, powered_off, &mut warnings)?;
+        let revision = match &snapshot {
+            Some(snapshot) => snapshot.contents.revision,
+            None => {
+                let survivor = survivor(cluster, from, &mut warnings)?;
+                peer_urls.sort_by_key(|url| !survivor.has_url(url));
+                survivor.revision.unwrap_or_default()
+            }
+        };
+        let newest = cluster
+            .members
+            .iter()
+            .filter_map(|peer| peer.revision)
+            .fold(revision, i64::max);
+        if snapshot.is_some() && newest > revision {
+            let state = if cluster.margin().has_quorum() {
+                "etcd works and has"
+            } else {
+                "a survivor has"
+            };
+            warnings.push(format!(
+                "{state} revision {newest}, but the snapshot has only {revision}"
+            ));
+        }
+        let record = Restore {
+            version: Restore::VERSION,
+            from: from.to_owned(),
+            checksum,
+            token: cluster.now.strftime(TIME).to_string(),
+            bump: BUMP.saturating_add(newest.saturating_sub(revision)),
+            peer_urls,
+        };
+        Ok(Self { record, warnings })
+    }
+}
+
+/// The member whose data are restored.
+fn survivor<'a>(cluster: &'a Cluster, from: &str, warnings: &mut Vec<String>) -> Result<&'a Peer> {
+    let recover = format!("run '{}'", own_command(&["recover"]));
+    cluster.check_one_cluster()?;
+    if !cluster.has_list {
+        let error = Error::refused(format!(
+            "{from:?} is no file, and no member returns the member list: it could be a learner"
+        ));
+        return Err(error.hint(format!("to start the survivors, {recover}")));
+    }
+    let peer = cluster
+        .find(from)
+        .map_err(|error| error.hint("there is no file with this name either"))?;
+    if !cluster.is_lost {
+        return Err(Error::refused("etcd has not lost its quorum, so it needs no restore").hint(recover));
+    }
+    if !peer.votes {
+        return Err(
+            Error::refused(format!("{} is a learner: it can lack confirmed writes", peer.name))
+                .hint(format!("to rank the survivors, {recover}")),
+        );
+    }
+    if !cluster
+        .node_of(peer)
+        .is_some_and(|node| node.local.has_data() && node.manifest().is_some())
+    {
+        return Err(refusal(format!(
+            "SSH has not found the data and the manifest of {}",
+            peer.name
+        )));
+    }
+    if let Some(best) = cluster.ranked().first().filter(|best| best.index > peer.index) {
+        warnings.push(format!("{} can have later data than {}", best.name, peer.name));
+    }
+    Ok(peer)
+}
+
+/// Without a trusted member list: all that the snapshot or any manifest names.
+fn old_members(cluster: &Cluster, snapshot: Option<&Snapshot>) -> Vec<Peer> {
+    let mut old: Vec<Peer> = cluster
+        .members
+        .iter()
+        .filter(|peer| peer.member.is_started() && !peer.member.peer_urls.is_empty())
+        .cloned()
+        .collect();
+    // A member that lost its data can have formed a cluster of its own.
+    if cluster.has_list && !cluster.is_disputed && cluster.members.len() > 1 {
+        return old;
+    }
+    let entries = cluster
+        .nodes
+        .iter()
+        .filter_map(|node| node.flag("initial-cluster"))
+        .flat_map(|list| list.split(','));
+    let named = entries
+        .filter_map(|entry| entry.split_once('='))
+        .map(|(name, url)| Member {
+            name: name.to_owned(),
+            peer_urls: vec![url.to_owned()],
+            ..Member::default()
+        });
+    for member in named.chain(
+        snapshot
+            .into_iter()
+            .flat_map(|snapshot| snapshot.contents.members.clone()),
+    ) {
+        if member.is_started()
+            && !member
+                .peer_urls
+                .iter()
+                .any(|url| old.iter().any(|peer| peer.has_url(url)))
+        {
+            old.push(Peer {
+                name: member.title(),
+                member,
+                ..Peer::default()
+            });
+        }
+    }
+    old
+}
+
+/// Returns the peer URLs of the nodes that this run stops. Each other member is stopped, or confirmed to be powered off.
+fn prove_stoppable(
+    cluster: &Cluster,
+    old: &[Peer],
+    powered_off: &[String],
+    warnings: &mut Vec<String>,
+) -> Result<Vec<String>> {
+    let is_named = |peer: &Peer, word: &String| {
+        peer.name == *word || cluster.find(word).is_ok_and(|found| found.member == peer.member)
+    };
+    if let Some(unknown) = powered_off
+        .iter()
+        .find(|word| !old.iter().any(|peer| is_named(peer, word)))
+    {
+        let names: Vec<&str> = old.iter().map(|peer| peer.name.as_str()).collect();
+        return Err(Error::usage(format!("--powered-off: member {unknown:?} not found"))
+            .hint(format!("members are: {}", names.join(", "))));
+    }
+    let mut urls: Vec<String> = Vec::new();
+    for peer in old {
+        let name = &peer.name;
+        let is_on = peer.answers
+            || peer.works()
+            || cluster
+                .switched_on
+                .iter()
+                .any(|(node, address)| node == name || peer.has_host(address));
+        match (cluster.node_of(peer), powered_off.iter().any(|word| is_named(peer, word))) {
+(_, true) if is_on => return Err(Error::refused(format!("{name} is not powered off: its machine answers")).hint("remove it from --powered-off, and give SSH access to it")),
+(_, true) => warnings.push(format!("before you connect the machine of {name} again, move its etcd data aside: old members can form a second cluster")),
+(Some(node), _) if node.peer_url().is_some() => urls.extend(node.peer_url().map(str::to_owned)),
+(Some(node), _) if node.is_stopped() => warnings.push(format!("node {} has no manifest of etcd: join it again afterwards", node.name)),
+_ => return Err(Error::refused(format!("cannot prove that {name} is stopped: SSH has not read its node"))
+.hint(format!("add --ssh-host={name}=ADDRESS; if you have switched its machine off, add --powered-off={name}"))),
+}
+    }
+    Ok(urls)
+}
+
+impl Planner<'_> {
+    pub fn restore(&mut self, restoring: &Restoring) -> Result<()> {
+        let record = &restoring.record;
+        let node = |url: &String| {
+            self.cluster.node_at(url).cloned().ok_or_else(|| {
+                refusal(format!(
+                    "SSH has not read the node of {url}, which is part of the restore"
+                ))
+                .hint(format!(
+                    "if that node is lost, delete {RESTORE} on the others, and re-run with --powered-off"
+                ))
+            })
+        };
+        let nodes: Vec<Node> = record.peer_urls.iter().map(node).collect::<Result<_>>()?;
+        let (Some(first), Some(url)) = (nodes.first(), record.peer_urls.first()) else {
+            return Err(refusal("no node has a manifest of etcd"));
+        };
+        self.plan.warnings.clone_from(&restoring.warnings);
+        nodes.iter().for_each(|node| self.issue_certificates(node));
+        let is_restored =
+            first.local.has_data() && first.has_file(first.local.data(), &format!("member-before-{}", record.token));
+        if !is_restored {
+            self.exchange_data(record, first, &nodes)?;
+        }
+        if !is_restored || first.local.manifest().is_none() {
+            let flags = vec![
+                format!("--initial-cluster={}={url}", first.member()),
+                "--initial-cluster-state=existing".to_owned(),
+            ];
+            self.on(first, Task::Start { flags, aside: None });
+        }
+        let is_up = self.cluster.has_list && self.cluster.at(url).is_some_and(Peer::works);
+        if !is_restored || !is_up {
+            self.wait(&first.name, "is healthy");
+            self.assume_alone(first, url);
+        }
+        self.cluster.check_one_cluster()?;
+        // The alarm is part of the data.
+        if self.cluster.alarms.contains(&Alarm::NoSpace) {
+            self.free_space()?;
+        }
+        let joins = self.plan.steps.len();
+        for (node, url) in nodes.iter().zip(&record.peer_urls).skip(1) {
+            self.add(
+                &Joiner {
+                    name: node.member().to_owned(),
+                    url: url.clone(),
+                },
+                false,
+            )?;
+        }
+        // The name that the user has typed for the restore covers the time with two voters.
+        self.plan.steps[joins..].iter_mut().for_each(|step| step.risk = None);
+        self.test_write();
+        for node in nodes
+            .iter()
+            .rev()
+            .filter(|node| !is_restored || node.local.restore.is_some())
+        {
+            self.on(node, Task::Finish);
+        }
+        Ok(())
+    }
+
+    fn exchange_data(&mut self, record: &Restore, first: &Node, nodes: &[Node]) -> Result<()> {
+        nodes.iter().try_for_each(Node::check_usual)?;
+        if record.checksum.is_none() && self.cluster.margin().has_quorum() {
+            return Err(
+                Error::refused("etcd has its quorum again, so a restore would only lose writes").hint(format!(
+                    "delete {RESTORE} on all nodes, then run '{}'",
+                    own_command(&["recover"])
+                )),
+            );
+        }
+        for node in nodes.iter().filter(|node| {
+            node.local
+                .restore
+                .as_ref()
+                .is_none_or(|known| known.token != record.token)
+        }) {
+            self.on(node, Task::Record(record.clone()));
+        }
+        if record.checksum.is_some()
+            && !self
+                .history
+                .has(|action| matches!(action, Action::OnNode(Task::Upload(_))))
+        {
+            self.on(first, Task::Upload(record.clone()));
+        }
+
+        for node in nodes.iter().filter(|node| !node.is_stopped()) {
+            self.on(node, Task::Stop);
+        }
+        if self.plan.steps.is_empty()
+            && let Some(peer) = self.cluster.members.iter().find(|peer| peer.answers)
+        {
+            return Err(refusal(format!("the old member {} still answers", peer.name)));
+        }
+        self.on(first, Task::Restore(record.clone())).risk =
+            Some(format!("all writes that {} does not have are lost", record.from));
+        Ok(())
+    }
+
+    /// The new cluster before the others join, for the preview.
+    fn assume_alone(&mut self, first: &Node, url: &str) {
+        let member = Member {
+            name: first.member().to_owned(),
+            peer_urls: vec![url.to_owned()],
+            ..Member::default()
+        };
+        self.cluster.members = vec![Peer {
+            name: member.title(),
+            member,
+            votes: true,
+            life: Life::Works,
+            ..Peer::default()
+        }];
+        self.cluster.alarms.clear();
+        self.cluster.is_disputed = false;
+        for node in &mut self.cluster.nodes {
+            node.local.is_running = false;
+            node.local
+                .manifests
+                .iter_mut()
+                .for_each(|manifest| manifest.path.clear());
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! One step of an operation.
+
+use upkeep_etcd::{Id, quorum::Margin};
+
+use crate::facts::Restore;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Step {
+    /// The member, or the node of a [`Task`]. Empty for the whole cluster.
+    pub member: String,
+    pub action: Action,
+    /// The voters afterwards, if they change.
+    pub after: Option<Margin>,
+    /// Why the user has to type a name.
+    pub risk: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Action {
+    MoveLeader {
+        from: Id,
+        to: Id,
+    },
+    Remove(Id),
+    AddLearner(String),
+    Promote(Id),
+    Update(Id, String),
+    Defragment {
+        id: Id,
+        size: u64,
+        in_use: u64,
+    },
+    Compact(i64),
+    Disarm,
+    TestWrite,
+    /// Ends the run: live data fill the database.
+    NameResource,
+    /// `until` follows the name: `has started`.
+    Wait {
+        until: &'static str,
+        hints: Vec<String>,
+    },
+    OnNode(Task),
+}
+
+/// A change on a kubeadm node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Task {
+    /// Moves these files into the folder of the kubelet.
+    PutBack(Vec<String>),
+    StartKubelet,
+    /// `name` is that of kubeadm: `etcd-peer`. `stem` is the path without `.crt`, below its folder `pki`.
+    Issue {
+        name: &'static str,
+        stem: &'static str,
+        why: String,
+        hosts: Vec<String>,
+    },
+    /// Moves the manifest aside, and ends the process.
+    Stop,
+    /// Starts etcd with these flags. Its data move to the folder `aside` first.
+    Start {
+        flags: Vec<String>,
+        aside: Option<String>,
+    },
+    Record(Restore),
+    Upload(Restore),
+    Restore(Restore),
+    /// Deletes the record.
+    Finish,
+}
+
+impl Step {
+    /// The name in documents.
+    pub fn kind(&self) -> &'static str {
+        match &self.action {
+            Action::MoveLeader { .. } => "move-leader",
+            Action::Remove(_) => "remove",
+            Action::AddLearner(_) => "add-learner",
+            Action::Promote(_) => "promote",
+            Action::Update(..) => "update",
+            Action::Defragment { .. } => "defrag",
+            Action::Compact(_) => "compact",
+            Action::Disarm => "disarm",
+            Action::TestWrite => "test-write",
+            Action::NameResource => "usage",
+            Action::Wait { .. } => "wait",
+            Action::OnNode(Task::PutBack(_)) => "move-manifests",
+            Action::OnNode(Task::StartKubelet) => "start-kubelet",
+            Action::OnNode(Task::Issue { .. }) => "issue-certificate",
+            Action::OnNode(Task::Stop) => "stop",
+            Action::OnNode(Task::Start { .. }) => "start",
+            Action::OnNode(Task::Record(_)) => "begin-restore",
+            Action::OnNode(Task::Upload(_)) => "upload",
+            Action::OnNode(Task::Restore(_)) => "restore",
+            Action::OnNode(Task::Finish) => "end-restore",
+        }
+    }
+
+    /// Whether a confirmation of one covers the other. IDs and sizes in a preview are predictions.
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.kind() == other.kind() && (self.member == other.member || matches!(self.action, Action::MoveLeader { .. }))
+    }
+
+    /// Whether it changes something.
+    pub fn is_change(&self) -> bool {
+        !matches!(self.action, Action::Wait { .. } | Action::NameResource)
+    }
+}

@@ -1,0 +1,225 @@
+//! Plans against the model of `what-if`, which knows the true state of each member.
+
+use proptest::prelude::*;
+use upkeep_etcd::{
+    Id, Member, Version,
+    gate::{Progress, Server},
+    whatif::{self, Liveness, MemberState, Op},
+};
+
+use super::{
+    cluster::{Life, Peer},
+    goal::Joiner,
+    *,
+};
+
+fn url(number: u64) -> String {
+    format!("https://10.0.0.{number}:2380")
+}
+
+/// The rules of etcd are off, so only ours protect the quorum.
+fn model(states: &[Liveness], has_learner: bool) -> whatif::Cluster {
+    let state = |(number, liveness): (u64, &Liveness)| {
+        let is_learner = has_learner && number == 2;
+        MemberState {
+            member: Member {
+                id: Id(number),
+                name: format!("cp{number}"),
+                peer_urls: vec![url(number)],
+                is_learner,
+                ..Member::default()
+            },
+            votes: !is_learner,
+            liveness: *liveness,
+            server: Server {
+                strict: false,
+                ..Server::new(Version::new(6, 16))
+            },
+            connected: None,
+            progress: Some(Progress::IN_SYNC),
+        }
+    };
+    whatif::Cluster {
+        members: (1..).zip(states).map(state).collect(),
+        leader: None,
+        downgrade: None,
+    }
+}
+
+fn seen(model: &whatif::Cluster, hidden: Id) -> Cluster {
+    let peer = |state: &MemberState| {
+        let life = match state.liveness {
+            _ if state.member.id == hidden => Life::Unknown,
+            Liveness::Running => Life::Works,
+            _ => Life::Failed,
+        };
+        Peer {
+            member: state.member.clone(),
+            name: state.member.title(),
+            votes: state.votes,
+            life,
+            answers: life == Life::Works,
+            is_leader: model.leader == Some(state.member.id),
+            lag: Some(0),
+            size: 10 << 20,
+            ..Peer::default()
+        }
+    };
+    Cluster {
+        members: model.members.iter().map(peer).collect(),
+        has_list: true,
+        ..Cluster::default()
+    }
+}
+
+fn goal(kind: u8, id: Id) -> Goal {
+    let new = Joiner {
+        name: "20".to_owned(),
+        url: url(32),
+    };
+    match kind {
+        0 => Goal::Remove(id),
+        1 => Goal::Add { new, learner: false },
+        2 => Goal::Promote(id),
+        3 => Goal::Update(id, url(33)),
+        4 => Goal::Replace {
+            old: Some(id),
+            new,
+            note: String::new(),
+        },
+        _ => Goal::Recover,
+    }
+}
+
+fn cases() -> ProptestConfig {
+    ProptestConfig::with_cases(
+        std::env::var("UPKEEP_ORDERS")
+            .ok()
+            .and_then(|cases| cases.parse().ok())
+            .unwrap_or(2_000),
+    )
+}
+
+proptest! {
+    #![proptest_config(cases())]
+
+    /// Members freeze between the steps, a changed peer URL is wrong, and a promoted member can fail at once.
+    #[test]
+    fn no_accepted_step_loses_the_quorum(
+        states in prop::collection::vec(
+            prop_oneof![6 => Just(Liveness::Running), 1 => Just(Liveness::Frozen), 1 => Just(Liveness::Down)],
+            1..8,
+        ),
+        has_learner: bool,
+        (kind, target, hidden) in (0..6_u8, 1..6_u64, 1..20_u64),
+        failures in prop::collection::vec(1..40_u64, 8),
+    ) {
+        let mut model = model(&states, has_learner);
+        model.leader = Some(Id(1));
+        play(model, &goal(kind, Id(target)), Id(hidden), &failures);
+    }
+}
+
+/// Returns the kinds of the steps.
+fn play(mut model: whatif::Cluster, goal: &Goal, hidden: Id, failures: &[u64]) -> Vec<&'static str> {
+    let mut history = History::default();
+    for failure in failures {
+        let Some(step) = plan(goal, &seen(&model, hidden), &history)
+            .ok()
+            .and_then(|plan| plan.steps.into_iter().next())
+        else {
+            break;
+        };
+        let before = model.margin();
+        let op = match &step.action {
+            Action::MoveLeader { to, .. } => {
+                model.leader = Some(*to);
+                None
+            }
+            Action::Remove(id) => Some(Op::Remove(*id)),
+            Action::AddLearner(url) => Some(Op::Add {
+                id: Id(32),
+                peer_urls: vec![url.clone()],
+                learner: true,
+            }),
+            Action::Wait { .. } => Some(Op::Start(Id(32))),
+            Action::Promote(id) => Some(Op::Promote(*id)),
+            Action::Update(id, _) if before.voters > 1 => Some(Op::Freeze(*id)),
+            _ => None,
+        };
+        assert!(op.is_none_or(|op| model.apply(&op).is_done()), "{step:?}");
+        let after = model.margin();
+        assert!(after.has_quorum(), "{step:?}");
+        assert!(
+            after.can_lose() > 0 || before.can_lose() == 0 || step.risk.is_some(),
+            "{step:?}"
+        );
+        if let Action::Promote(id) = step.action
+            && before.voters > 1
+        {
+            assert!(!model.clone().apply(&Op::Kill(id)).is_fatal);
+        }
+        history.steps.push(step);
+        model.apply(&Op::Freeze(Id(*failure)));
+    }
+    history.steps.iter().map(Step::kind).collect()
+}
+
+#[test]
+fn the_order_of_a_replacement_depends_on_the_old_member() {
+    let steps = |third: Liveness, hidden: u64| {
+        play(
+            model(&[Liveness::Running, Liveness::Running, third], false),
+            &goal(4, Id(3)),
+            Id(hidden),
+            &[0; 8],
+        )
+    };
+    assert_eq!(
+        steps(Liveness::Running, 0),
+        ["add-learner", "wait", "promote", "remove"]
+    );
+    assert_eq!(steps(Liveness::Frozen, 0), ["remove", "add-learner", "wait", "promote"]);
+    assert!(steps(Liveness::Down, 3).is_empty());
+}
+
+#[test]
+fn a_large_leader_is_defragmented_as_a_follower() -> Result<()> {
+    let mut cluster = seen(&model(&[Liveness::Running; 3], false), Id(0));
+    cluster.members[0].is_leader = true;
+    cluster
+        .members
+        .iter_mut()
+        .for_each(|peer| (peer.size, peer.in_use) = (2 << 30, 1 << 30));
+    let steps = plan(&Goal::Defrag(None), &cluster, &History::default())?.steps;
+    let steps: Vec<String> = steps
+        .iter()
+        .map(|step| format!("{} {}", step.kind(), step.member))
+        .collect();
+    assert_eq!(steps, ["defrag cp2", "defrag cp3", "move-leader cp2", "defrag cp1"]);
+    Ok(())
+}
+
+#[test]
+fn a_learner_is_never_a_survivor() {
+    let mut cluster = seen(&model(&[Liveness::Running; 3], true), Id(0));
+    for (peer, index) in cluster.members.iter_mut().zip([5, 9, 7]) {
+        (peer.life, peer.index) = (Life::Waits, Some(index));
+        let local = crate::facts::Local {
+            is_root: true,
+            ..Default::default()
+        };
+        cluster.nodes.push(Node {
+            name: peer.name.clone(),
+            address: format!("10.0.0.{}", peer.id()),
+            local,
+        });
+    }
+    (cluster.is_lost, cluster.layout) = (true, crate::facts::Layout::Kubeadm);
+    assert_eq!(
+        cluster.ranked().iter().map(|peer| peer.id()).collect::<Vec<Id>>(),
+        [Id(3), Id(1)]
+    );
+    let refusal = restore::Restoring::of(&cluster, "cp2", &[], None).err();
+    assert!(refusal.is_some_and(|error| error.to_string().starts_with("cp2 is a learner")));
+}

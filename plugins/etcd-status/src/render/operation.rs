@@ -1,0 +1,198 @@
+//! The preview, the result lines and the document of an operation.
+
+use serde::Serialize;
+use upkeep::{
+    Error,
+    ui::{Ui, broken, escape, human_bytes},
+};
+
+use crate::{
+    decide::{Diagnosis, Finding, Level, Verdict},
+    facts::MANIFESTS,
+    plan::{Action, Plan, Step, Task},
+};
+
+/// What a step does, and its result line.
+fn words(step: &Step) -> (String, String) {
+    let name = &step.member;
+    let member = |plan: String, done: &str| (plan, format!("member/{name} {done}"));
+    let cluster = |plan: &str, done: &str| (plan.to_owned(), done.to_owned());
+    match &step.action {
+        Action::MoveLeader { .. } => member(format!("make {name} the leader"), "made the leader"),
+        Action::Remove(id) if *name == id.to_string() => member(format!("remove member {id}"), "removed"),
+        Action::Remove(id) => member(format!("remove {name} ({id})"), "removed"),
+        Action::AddLearner(url) => member(
+            format!("add {name} as a learner, with the peer URL {url}"),
+            "added as a learner",
+        ),
+        Action::Promote(_) => member(format!("promote {name} to a voter"), "promoted"),
+        Action::Update(_, url) => member(format!("set the peer URL of {name} to {url}"), "updated"),
+        Action::Defragment { size, in_use, .. } => member(
+            format!(
+                "defragment {name} ({}, {} in use); it does not answer meanwhile",
+                human_bytes(*size),
+                human_bytes(*in_use)
+            ),
+            "defragmented",
+        ),
+        Action::Compact(revision) => cluster(
+            &format!("compact: delete the history before revision {revision}"),
+            "history compacted",
+        ),
+        Action::Disarm => cluster("disarm the alarm NOSPACE", "alarm/NOSPACE disarmed"),
+        Action::TestWrite => cluster("write and delete a test key", "test key written and deleted"),
+        Action::NameResource => cluster("find the resource that fills the database", ""),
+        Action::Wait { until, .. } => (format!("wait until {name} {until}"), String::new()),
+        Action::OnNode(task) => {
+            let (plan, done) = task_words(task);
+            (format!("on node {name}, {plan}"), format!("node/{name} {done}"))
+        }
+    }
+}
+
+fn task_words(task: &Task) -> (String, String) {
+    let both = |plan: &str, done: &str| (plan.to_owned(), done.to_owned());
+    match task {
+        Task::PutBack(files) => {
+            let (folders, names): (Vec<&str>, Vec<&str>) =
+                files.iter().filter_map(|file| file.rsplit_once('/')).unzip();
+            both(
+                &format!(
+                    "move {} from {} to {MANIFESTS}",
+                    names.join(", "),
+                    folders.first().unwrap_or(&"")
+                ),
+                "manifests moved back",
+            )
+        }
+        Task::StartKubelet => both("start the kubelet", "kubelet started"),
+        Task::Issue { name, why, .. } => (
+            format!("issue the certificate {name} again: {why}"),
+            format!("certificate {name} issued"),
+        ),
+        Task::Stop => both("stop etcd; this restarts the kubelet", "etcd stopped"),
+        Task::Start {
+            aside: Some(folder), ..
+        } => both(
+            "move the data of etcd aside, start it, and restart the API server",
+            &format!("etcd started; any old data are in {folder}"),
+        ),
+        Task::Start { .. } => both("start etcd, and restart the API server", "etcd started"),
+        Task::Record(_) => both(
+            "record the restore, so that a second run can continue",
+            "restore recorded",
+        ),
+        Task::Upload(record) => both(&format!("store a copy of {}", record.from), "snapshot uploaded"),
+        Task::Restore(record) => (
+            format!(
+                "move the data of etcd aside, and restore {}; the revision rises by {}",
+                record.from, record.bump
+            ),
+            format!(
+                "data restored; any old data are in member-before-{} in the data directory",
+                record.token
+            ),
+        ),
+        Task::Finish => both("delete the record of the restore", "restore finished"),
+    }
+}
+
+/// `remove cp3`.
+pub fn planned(step: &Step) -> String {
+    words(step).0
+}
+
+/// `member/cp3 removed`.
+pub fn result(step: &Step) -> String {
+    escape(&words(step).1)
+}
+
+/// `etcd: OK 3/3 (need 2), can lose 1`.
+pub fn verdict(diagnosis: &Diagnosis) -> String {
+    format!("etcd: {} {}", diagnosis.verdict, diagnosis.summary())
+}
+
+pub fn preview(ui: &Ui, diagnosis: &Diagnosis, plan: &Plan) {
+    ui.paragraph(&verdict(diagnosis));
+    ui.status("Steps:");
+    for (number, step) in plan.steps.iter().enumerate() {
+        let after = step.after.map(|after| {
+            format!(
+                "; then {}/{} (need {}), can lose {}",
+                after.healthy,
+                after.voters,
+                after.need,
+                after.can_lose()
+            )
+        });
+        let text = escape(&planned(step)) + &after.unwrap_or_default();
+        let text = if ui.can_redraw() {
+            broken(&text, ui.width().saturating_sub(5))
+        } else {
+            text
+        };
+        ui.status(&format!(
+            "{:>3}. {}",
+            number + 1,
+            text.lines().map(str::trim).collect::<Vec<&str>>().join("\n     ")
+        ));
+    }
+    let risks = plan.steps.iter().filter_map(|step| step.risk.as_ref());
+    plan.warnings
+        .iter()
+        .chain(risks)
+        .for_each(|warning| ui.warning(&escape(warning)));
+}
+
+/// The result of an operation.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    pub(crate) operation: &'static str,
+    pub(crate) dry_run: &'static str,
+    steps: Vec<Line>,
+    pub(crate) warnings: Vec<String>,
+    pub(crate) notes: Vec<String>,
+    verdict: Option<Verdict>,
+    findings: Vec<Finding>,
+    /// Why the operation did not finish.
+    #[serde(skip)]
+    pub error: Option<Error>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Line {
+    action: &'static str,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    member: String,
+    description: String,
+    done: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    can_lose: Option<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    risk: Option<String>,
+}
+
+impl Report {
+    pub(crate) fn add_steps(&mut self, steps: &[Step], done: bool) {
+        self.steps.extend(steps.iter().map(|step| Line {
+            action: step.kind(),
+            member: step.member.clone(),
+            description: planned(step),
+            done,
+            can_lose: step.after.map(|after| after.can_lose()),
+            risk: step.risk.clone(),
+        }));
+    }
+
+    pub(crate) fn set_status(&mut self, diagnosis: &Diagnosis) {
+        self.verdict = Some(diagnosis.verdict);
+        self.findings = diagnosis
+            .findings
+            .iter()
+            .filter(|finding| finding.level > Level::Info)
+            .cloned()
+            .collect();
+    }
+}

@@ -1,0 +1,69 @@
+//! `snapshot save` and `snapshot verify`.
+
+use std::{fs, os::unix::fs::MetadataExt as _};
+
+use serde_json::json;
+use testsupport::Etcd;
+
+use crate::kit::*;
+
+on_each_release!(a_snapshot_with_and_without_a_quorum);
+
+fn a_snapshot_with_and_without_a_quorum(release: &str) {
+    let etcd = Etcd::start(&[release; 3]);
+    etcd.wait_healthy();
+    fill(&etcd, 3);
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("etcd.db");
+    let file = path.to_str().unwrap();
+    look(&etcd, &["snapshot", "save", file, "--dry-run=client"]).expect(0);
+    assert!(!path.exists());
+    fs::write(format!("{file}.part"), "of a killed run").unwrap();
+    let saved = look(&etcd, &["snapshot", "save", file, "-o", "json"]).expect(0).json();
+    assert_eq!(
+        (&saved["revision"], &saved["members"]),
+        (&json!(4), &json!(["cp1", "cp2", "cp3"]))
+    );
+    assert_eq!(
+        (
+            path.metadata().unwrap().mode() & 0o777,
+            folder.path().read_dir().unwrap().count()
+        ),
+        (0o600, 1)
+    );
+    assert_eq!(
+        run(plain(&["snapshot", "verify", file, "-o", "json"])).expect(0).json(),
+        saved
+    );
+    paste(&format!("etcdutl snapshot restore {file} --data-dir={file}.data")).expect(0);
+    look(&etcd, &["snapshot", "save", file]).expect(3).says("--yes");
+    look(&etcd, &["snapshot", "save", folder.path().to_str().unwrap()]).expect(2);
+
+    let whole = fs::read(&path).unwrap();
+    let mut changed = whole.clone();
+    *changed
+        .iter_mut()
+        .skip(whole.len() / 2)
+        .find(|byte| **byte == b'x')
+        .unwrap() = b'y';
+    for (bytes, why) in [
+        (&changed[..], "its checksum is wrong"),
+        (&whole[..whole.len() - 32], "it has no checksum"),
+        (&whole[..9_000], "incomplete"),
+        (b"", "not a database of etcd"),
+    ] {
+        fs::write(&path, bytes).unwrap();
+        run(plain(&["snapshot", "verify", file])).expect(1).says(why);
+    }
+
+    etcd.member(1).server.kill();
+    etcd.member(3).server.kill();
+    etcd.wait_no_leader();
+    look(&etcd, &["snapshot", "save", file, "--yes", "--from=cp1"])
+        .expect(1)
+        .says("cp1 does not answer");
+    look(&etcd, &["snapshot", "save", file, "--yes"])
+        .expect(0)
+        .says("cp2 has no quorum")
+        .says("revision 4");
+}
