@@ -39,7 +39,12 @@ pub fn is_repeated(step: &Step) -> bool {
 }
 
 pub async fn run(step: &Step, look: &Look, cluster: &Cluster, wait: Duration, ui: &Ui) -> Result<()> {
-    let failed = || Error::failed(format!("cannot {}", planned(step)));
+    let failed = || {
+        Error::failed(format!(
+            "cannot {}",
+            planned(step).split(';').next().unwrap_or_default()
+        ))
+    };
     let send = async |link: Option<&Link>, request: Request, limit: Duration| match link
         .ok_or_else(|| cluster.no_access())?
         .send(&request, limit)

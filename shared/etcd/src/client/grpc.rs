@@ -25,8 +25,8 @@ const MAX_ANSWER: usize = 4 << 20;
 /// Pings detect a frozen member.
 const PING_EVERY: Duration = Duration::from_secs(2);
 
-/// The same two for operations. etcd closes a connection that waits for an answer and pings more often than every 5 s.
-const PATIENT: (usize, Duration) = (32 << 20, Duration::from_secs(15));
+/// The maximum size of a page of keys, in bytes.
+const MAX_PAGE: usize = 32 << 20;
 
 /// A connection. It ends when it is dropped.
 #[derive(Debug)]
@@ -44,7 +44,12 @@ impl Connection {
     /// # Errors
     /// The stream is closed.
     pub async fn open<S: Stream + 'static>(stream: S, authority: &str, is_patient: bool) -> Result<Self, Fault> {
-        let (max_answer, ping) = if is_patient { PATIENT } else { (MAX_ANSWER, PING_EVERY) };
+        // A member that defragments can leave pings unanswered for long, and etcd closes a connection that sends many.
+        let (max_answer, ping) = if is_patient {
+            (MAX_PAGE, None)
+        } else {
+            (MAX_ANSWER, Some(PING_EVERY))
+        };
         let origin = format!("http://{authority}");
         let origin = origin
             .parse()
@@ -53,7 +58,7 @@ impl Connection {
         builder
             .timer(TokioTimer::new())
             .keep_alive_interval(ping)
-            .keep_alive_timeout(ping)
+            .keep_alive_timeout(PING_EVERY)
             .max_header_list_size(64 << 10);
         let (sender, connection) = builder
             .handshake(TokioIo::new(stream))

@@ -1,4 +1,4 @@
-//! Compares `snapshot save` and `defrag` with etcdctl, on a database of 1 GiB.
+//! Compares `snapshot save` and `defrag` with etcdctl.
 
 use std::{
     fs,
@@ -18,31 +18,39 @@ const TIMES: usize = 3;
 /// After this time, the writer tries the next member, as a client behind a load balancer of API servers does.
 const FAILOVER: Duration = Duration::from_millis(250);
 
-/// Prints a table row for each tool.
-pub fn database(plugin: &Path) {
+const HEADER: &str = "| what | seconds | longest stall, seconds | peak MiB |\n|---|---|---|---|";
+
+fn filled(rounds: usize) -> Etcd {
     let etcd = Etcd::with(&["etcd"; 3], &["--quota-backend-bytes=8589934592"]);
     etcd.wait_healthy();
-    write(&etcd, "live", 700);
-    let ours = |args: &[&str]| {
-        let mut command = Command::new(plugin);
-        command
-            .env_clear()
-            .args(args)
-            .args(["--yes", "--timeout=20s"])
-            .args(etcd.flags());
-        command
-    };
+    write(&etcd, "live", rounds);
+    etcd
+}
+
+fn ours(plugin: &Path, etcd: &Etcd, args: &[&str]) -> Command {
+    let mut command = Command::new(plugin);
+    command
+        .env_clear()
+        .args(args)
+        .args(["--yes", "--timeout=20s"])
+        .args(etcd.flags());
+    command
+}
+
+/// Prints a table row for each tool, with 1 GiB of data.
+pub fn snapshot(plugin: &Path) {
+    let etcd = filled(700);
     let file = etcd.dir().join("snapshot.db").display().to_string();
     let save = |tool: usize| {
         drop(fs::remove_file(&file));
         let args = ["snapshot", "save", &file];
         if tool == 0 {
-            ours(&args)
+            ours(plugin, &etcd, &args)
         } else {
             etcd.command_at(1, &args)
         }
     };
-    println!("| what | seconds | longest stall, seconds | peak MiB |\n|---|---|---|---|");
+    println!("{HEADER}");
     let saves: Vec<[Duration; 2]> = (0..TIMES).map(|_| [0, 1].map(|tool| took(save(tool)))).collect();
     let size = fs::metadata(&file).expect("the snapshot").len() >> 20;
     for (tool, name) in ["kubectl etcd-status", "etcdctl"].iter().enumerate() {
@@ -52,9 +60,15 @@ pub fn database(plugin: &Path) {
             peak(save(tool))
         );
     }
+}
+
+/// The same with 150 MB of data: all members share one disk.
+pub fn defrag(plugin: &Path) {
+    let etcd = filled(100);
+    println!("{HEADER}");
     let both = || {
         [
-            ours(&["defrag"]),
+            ours(plugin, &etcd, &["defrag"]),
             etcd.command(&["defrag", "--cluster", "--command-timeout=10m"]),
         ]
     };
@@ -97,7 +111,7 @@ fn took(mut command: Command) -> Duration {
 
 /// Creates free space. Returns the time of the command, and the longest time between two confirmed writes.
 fn under_a_writer(etcd: &Etcd, command: Command) -> (Duration, Duration) {
-    write(etcd, "free", 110);
+    write(etcd, "free", 25);
     etcd.ctl(&["del", "--prefix", "free"]);
     let read = |name: &str| fs::read(etcd.pki().join(name)).expect("a certificate");
     let tls = Tls {

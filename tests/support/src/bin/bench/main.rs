@@ -39,7 +39,7 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 5] = ["cni", "database", "etcd", "hosts", "stuck"];
+const SEPARATE: [&str; 6] = ["cni", "defrag", "snapshot", "etcd", "hosts", "stuck"];
 
 fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
@@ -68,8 +68,12 @@ fn main() {
         etcd::etcd(&etcd_status, before(&etcd_status).as_deref());
         println!();
     }
-    if wanted("database") {
-        database::database(&etcd_status);
+    if wanted("snapshot") {
+        database::snapshot(&etcd_status);
+        println!();
+    }
+    if wanted("defrag") {
+        database::defrag(&etcd_status);
         println!();
     }
     if wanted("hosts") {
