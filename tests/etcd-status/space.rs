@@ -61,9 +61,8 @@ fn live_data_fill_the_database(release: &str) {
         etcd.ctl(&["del", "--prefix", "/registry/example.com/"]).trim(),
         usage["resources"][0]["objects"].to_string()
     );
-    look(&etcd, &["recover", "--yes"])
-        .expect(0)
-        .says("alarm/NOSPACE disarmed\ntest key written");
+    look(&etcd, &["recover", "--yes"]).expect(0);
+    assert!(etcd.put("k", "v"));
 }
 
 fn the_leader_is_defragmented_last(release: &str) {
@@ -111,4 +110,24 @@ fn a_full_database_with_only_a_kubeconfig() {
     );
     through(&stacked, &["recover", "--yes"]).expect(0).says("etcd: OK 3/3");
     assert!(stacked.etcd.put("k", "v"));
+}
+
+#[test]
+fn writes_resume_if_live_data_leave_some_room() {
+    let etcd = Etcd::with(&["etcd"], &[SMALL]);
+    let value = "x".repeat(50_000);
+    let write = |round: usize| {
+        etcd.transact(
+            &(0..5)
+                .map(|n| format!("put /registry/events/ns/{round}-{n} {value}\n"))
+                .collect::<String>(),
+        )
+    };
+    // 85 % of the quota, and then history.
+    assert!((0..55).all(write) && !(0..100).all(|_| write(0)));
+    look(&etcd, &["recover", "--yes"])
+        .expect(4)
+        .says("so the alarm will return")
+        .says("cause: events: 14 MB in 275 objects");
+    assert!(etcd.put("k", "v"));
 }

@@ -76,9 +76,14 @@ pub async fn run(step: &Step, look: &Look, cluster: &Cluster, wait: Duration, ui
             to_cluster(Request::Delete(TEST_KEY.to_owned())).await
         }
         Action::NameResource => {
+            let alarm = if cluster.alarms.is_empty() {
+                "will return"
+            } else {
+                "stays"
+            };
             let mut error = Error::new(
                 Exit::Incomplete,
-                format!("live data fill the database of {}, so the alarm stays", step.member),
+                format!("live data fill the database of {}, so the alarm {alarm}", step.member),
             );
             for resource in usage::read(look, ui).await?.resources.iter().take(3) {
                 error = error.caused_by(format!(

@@ -63,6 +63,7 @@ impl Planner<'_> {
         {
             self.test_write();
         }
+        self.name_live_data();
         Ok(())
     }
 

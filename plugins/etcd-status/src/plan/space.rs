@@ -100,6 +100,16 @@ impl Planner<'_> {
         Ok(())
     }
 
+    /// Writes work again, but not for long. The limit is that of the check D3.
+    pub fn name_live_data(&mut self) {
+        let is_full =
+            |peer: &&Peer| self.is_defragmented(peer) && peer.quota.is_some_and(|quota| peer.in_use > quota / 100 * 80);
+        let full = self.cluster.voters().find(is_full).map(|peer| peer.name.clone());
+        if let Some(name) = full.filter(|_| self.plan.steps.is_empty()) {
+            self.push(&name, Action::NameResource);
+        }
+    }
+
     fn is_defragmented(&self, peer: &Peer) -> bool {
         self.history
             .has(|action| matches!(action, Action::Defragment { id, .. } if *id == peer.id()))
