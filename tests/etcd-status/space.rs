@@ -12,6 +12,9 @@ on_each_release!(
 
 const SMALL: &str = "--quota-backend-bytes=16777216";
 
+/// Commits leave a few megabytes of free pages, which must not decide the share of live data.
+const LARGER: &str = "--quota-backend-bytes=67108864";
+
 pub fn full(programs: &[&str]) -> Etcd {
     let etcd = Etcd::with(programs, &[SMALL]);
     etcd.wait_healthy();
@@ -38,7 +41,7 @@ fn history_fills_the_database(release: &str) {
 }
 
 fn live_data_fill_the_database(release: &str) {
-    let etcd = Etcd::with(&[release], &[SMALL]);
+    let etcd = Etcd::with(&[release], &[LARGER]);
     assert!(etcd.put("/registry/minions/a", "node"));
     let value = "x".repeat(50_000);
     let puts = |round: usize| {
@@ -46,10 +49,10 @@ fn live_data_fill_the_database(release: &str) {
             .map(|n| format!("put /registry/example.com/reports/ns/{round}-{n} {value}\n"))
             .collect::<String>()
     };
-    assert!((0..60).any(|round| !etcd.transact(&puts(round))));
+    assert!((0..200).any(|round| !etcd.transact(&puts(round))));
     let ran = look(&etcd, &["recover", "--yes"]).expect(4);
     ran.says("live data fill the database of cp1")
-        .says("cause: reports.example.com: 1");
+        .says("cause: reports.example.com: ");
     let usage = paste(&format!("{} -o json", hinted(&ran, "to see all resources")))
         .expect(0)
         .json();
@@ -114,20 +117,20 @@ fn a_full_database_with_only_a_kubeconfig() {
 
 #[test]
 fn writes_resume_if_live_data_leave_some_room() {
-    let etcd = Etcd::with(&["etcd"], &[SMALL]);
+    let etcd = Etcd::with(&["etcd"], &[LARGER]);
     let value = "x".repeat(50_000);
     let write = |round: usize| {
         etcd.transact(
-            &(0..5)
+            &(0..10)
                 .map(|n| format!("put /registry/events/ns/{round}-{n} {value}\n"))
                 .collect::<String>(),
         )
     };
-    // 85 % of the quota, and then history.
-    assert!((0..55).all(write) && !(0..100).all(|_| write(0)));
+    // 83 % of the quota, and then history.
+    assert!((0..110).all(write) && !(0..100).all(|_| write(0)));
     look(&etcd, &["recover", "--yes"])
         .expect(4)
         .says("so the alarm will return")
-        .says("cause: events: 14 MB in 275 objects");
+        .says("cause: events: 55 MB in 1100 objects");
     assert!(etcd.put("k", "v"));
 }
