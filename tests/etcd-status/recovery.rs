@@ -58,7 +58,7 @@ fn wait_for_the_api_server(seat: &Seat<'_>) {
     });
 }
 
-const BRIEF: [&str; 3] = ["--request-timeout=1s", "--timeout=6s", "--wait=2m"];
+const BRIEF: [&str; 3] = ["--request-timeout=1s", "--timeout=6s", "--wait=4m"];
 
 fn by_ssh(seat: &Seat<'_>, args: &[&str]) -> Ran {
     seat.look(&[args, &seat.by_name(), &BRIEF].concat())
@@ -234,7 +234,9 @@ fn two_machines_are_lost(seat: &Seat<'_>) {
     seat.cluster.host(3).power_off();
     seat.shell(1, "pkill -KILL -x etcd");
     let ranked = by_ssh(seat, &["recover"]).expect(3);
-    ranked.says("survivor 1: cp1");
+    ranked
+        .says("survivor 1: cp1")
+        .says("--powered-off=cp2 --powered-off=cp3");
     by_ssh(seat, &["recover", "--from=cp1", "--confirm=cp1"])
         .expect(3)
         .says("cannot prove that cp2 is stopped");

@@ -89,7 +89,8 @@ impl Nodes {
         let mut targets: Vec<Target> = nodes.iter().flat_map(|node| node.targets(&collector)).collect();
         targets.extend(self.pods_elsewhere(&collector, facts.kubernetes.as_ref(), &nodes));
         let (mut members, clients) = collector.collect(targets).await;
-        for node in nodes.iter().filter(|node| node.can_forward()) {
+        // Also a member that has started after its node was read.
+        for node in &nodes {
             if members.samples.iter().all(|sample| sample.local_list().is_none()) {
                 node.add_list(&mut members.samples, collector.limits.request).await;
             }

@@ -24,7 +24,13 @@ locks() { [ ! -d $entries ] || ls $entries; }
 lock() { mkdir -p $entries; : >"$entries/$1"; }
 unlock() { rm -f "$entries/$1"; }
 
+# An API server without its only member hangs. The kubelet would wait minutes for it before it starts etcd.
+end_api_server() {
+    for pid in $(processes kube-apiserver --etcd-servers=https://127.0.0.1:2379); do kill -KILL "$pid" || :; done
+}
+
 put_back() { # files
+    end_api_server
     mkdir -p $manifests
     for file; do
         # Other users can write to /tmp.
@@ -34,7 +40,7 @@ put_back() { # files
     done
 }
 
-start_kubelet() { systemctl start kubelet; }
+start_kubelet() { end_api_server; systemctl start kubelet; }
 
 # kubeadm works in a copy of its folder, so that the old files stay if it fails.
 issue() { # name, path without .crt; as JSON: address, name of the member, hosts
@@ -102,8 +108,7 @@ start() { # old manifest, data directory, folder for old data or nothing; data: 
     systemctl stop kubelet
     mv $own/new $manifests/etcd.yaml
     mv "$1" "$own/etcd.yaml.$now"
-    # An API server without its only member hangs. The kubelet would wait minutes for it before it starts etcd.
-    for pid in $(processes kube-apiserver --etcd-servers=https://127.0.0.1:2379); do kill -KILL "$pid" || :; done
+    end_api_server
 }
 
 record() {

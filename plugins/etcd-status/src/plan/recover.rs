@@ -17,6 +17,8 @@ use crate::{
 
 /// A kubelet reads its manifests every 20 s. So a member can be about to start, because of an earlier run.
 const STARTING: Duration = Duration::from_secs(45);
+/// The longest pause of a kubelet before a start. It applies unless the log shows that etcd has crashed.
+const BACK_OFF: Duration = Duration::from_secs(300);
 
 impl Planner<'_> {
     pub fn recover(&mut self) -> Result<()> {
@@ -97,8 +99,15 @@ impl Planner<'_> {
             let is_up = peer.is_some_and(|peer| peer.life == Life::Waits);
             // Enough members run: they are electing a leader.
             let running = self.cluster.voters().filter(|peer| peer.answers).count();
-            let can_work = !is_up || running >= self.cluster.margin().need;
-            if can_work && (is_repaired || self.history.elapsed < STARTING) {
+            let awaits_list = !self.cluster.has_list && self.history.elapsed < STARTING;
+            let can_work = !is_up || awaits_list || running >= self.cluster.margin().need;
+            let has_crashed = node.local.log.iter().any(|line| {
+                ["\"fatal\"", "panic", "goroutine "]
+                    .iter()
+                    .any(|mark| line.contains(mark))
+            });
+            let is_due = !node.local.is_running && node.local.kubelet == "active" && !has_crashed;
+            if can_work && (is_repaired || self.history.elapsed < if is_due { BACK_OFF } else { STARTING }) {
                 starting.push(node.name);
             }
         }
@@ -201,6 +210,9 @@ impl Cluster {
         ));
         if self.layout != Layout::Kubeadm || self.nodes.is_empty() {
             return self.by_hand(error, ranked.first().copied());
+        }
+        if !self.has_list && !ranked.is_empty() {
+            return error.hint("no survivor has returned the member list, which a restore needs: re-run");
         }
         let from = format!("--from={}", ranked.first().map_or("FILE", |peer| &peer.name));
         let unread = silent

@@ -58,14 +58,14 @@ fn task_words(task: &Task) -> (String, String) {
                 files.iter().filter_map(|file| file.rsplit_once('/')).unzip();
             both(
                 &format!(
-                    "move {} from {} to {MANIFESTS}",
+                    "move {} from {} to {MANIFESTS}, and restart the API server",
                     names.join(", "),
                     folders.first().unwrap_or(&"")
                 ),
                 "manifests moved back",
             )
         }
-        Task::StartKubelet => both("start the kubelet", "kubelet started"),
+        Task::StartKubelet => both("start the kubelet, and restart the API server", "kubelet started"),
         Task::Issue { name, why, .. } => (
             format!("issue the certificate {name} again: {why}"),
             format!("certificate {name} issued"),

@@ -122,7 +122,7 @@ impl Reached {
 
     /// Adds the member list from the peer port. A member that starts without a quorum serves no clients.
     pub async fn add_list(&self, samples: &mut [Sample], limit: Duration) -> Option<()> {
-        let pod = self.local()?.pod.as_ref()?;
+        let pod = self.local()?.pod.as_ref().filter(|_| self.handshakes.is_some())?;
         let sample = samples
             .iter_mut()
             .find(|sample| sample.pod.as_ref() == Some(&pod.name) && sample.status.is_none() && sample.answers())?;
