@@ -24,6 +24,9 @@ use crate::{
 
 /// containerd connects every sandbox to this network, too.
 const LOOPBACK: &str = "cni-loopback";
+/// The network of the shim for sandboxes that their own plugin has already disconnected.
+const STOPPED: &str = "stopped-pods";
+
 /// The chain of the portmap plugin. The comments of its rules name their sandbox.
 const HOST_PORTS: &str = "CNI-HOSTPORT-DNAT";
 
@@ -215,7 +218,23 @@ pub fn remove_stopped(local: &Local, ids: &BTreeSet<String>) -> Vec<Batch> {
         .iter()
         .filter(|sandbox| !sandbox.is_ready && ids.contains(&sandbox.id))
         .collect();
-    (!stopped.is_empty()).then(|| remove(&stopped)).into_iter().collect()
+    if stopped.is_empty() {
+        return Vec::new();
+    }
+    let shim = shim::path(local);
+    if local.configs.iter().any(|config| config.path != shim) {
+        return vec![remove(&stopped)];
+    }
+    // An earlier round can have deleted the last configuration while kubelet was still stopping one of them.
+    let batches = [
+        shim::write(local, STOPPED),
+        shim::load(local, STOPPED),
+        remove(&stopped),
+    ];
+    batches
+        .into_iter()
+        .chain(paths(Tool::Delete, [shim.as_str()].into_iter()))
+        .collect()
 }
 
 fn remove(sandboxes: &[&Sandbox]) -> Batch {

@@ -329,3 +329,17 @@ fn a_shim_of_an_earlier_run_is_deleted() {
     local.configs.insert(0, shim);
     assert_eq!(left(&local), [Batch::new(Tool::Delete, format!("{SHIM}\0"))]);
 }
+
+#[test]
+fn a_stopped_sandbox_gets_a_shim_when_no_configuration_is_left() {
+    let mut local = Local::default();
+    local.runtime.config_folder = "/etc/cni/net.d".to_owned();
+    local.runtime.sandboxes.push(Sandbox {
+        id: "a1".to_owned(),
+        ..Sandbox::default()
+    });
+    let batches = remove_stopped(&local, &["a1".to_owned()].into());
+    let tools: Vec<Tool> = batches.iter().map(|batch| batch.tool).collect();
+    assert_eq!(tools, [Tool::Write, Tool::Load, Tool::Sandboxes, Tool::Delete]);
+    assert_eq!(batches[3].input, b"/etc/cni/net.d/+kubectl-upkeep.conflist\0");
+}
