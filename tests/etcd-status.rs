@@ -41,6 +41,8 @@ mod quiet;
 mod quorum;
 #[path = "etcd-status/recovery.rs"]
 mod recovery;
+#[path = "etcd-status/refusals.rs"]
+mod refusals;
 #[path = "etcd-status/secrets.rs"]
 mod secrets;
 #[path = "etcd-status/snapshots.rs"]
@@ -51,5 +53,7 @@ mod space;
 mod ssh_status;
 #[path = "etcd-status/storage.rs"]
 mod storage;
+#[path = "etcd-status/unfit_nodes.rs"]
+mod unfit_nodes;
 #[path = "etcd-status/whatif.rs"]
 mod whatif;

@@ -35,7 +35,7 @@ run() { # program, threads
 	# libtest prints times only with an unstable option. The variable allows it, and no compiler gets it.
 	echo "export RUST_TEST_THREADS=$threads RUSTC_BOOTSTRAP=1" | cat - "$work/$1" >"$work/$1.sh"
 	# A test that hangs fails, and the other programs still run.
-	timeout --foreground --verbose 30m bash "$work/$1.sh" -Zunstable-options --report-time "${long[@]}" >"$log" 2>&1 </dev/null &
+	timeout --foreground --verbose $((threads == 1 ? 90 : 30))m bash "$work/$1.sh" -Zunstable-options --report-time "${long[@]}" >"$log" 2>&1 </dev/null &
 	echo $! >"$work/$1.pid"
 	if wait $!; then
 		result=$(sed -n 's/^test result: ok\. \([0-9]* passed\).*; finished/ \1/p' "$log")

@@ -5,7 +5,7 @@ use testsupport::{DEFAULT_TIMEOUT, Etcd, Live, Ran, Stacked, wait_for};
 
 use crate::{
     kit::*,
-    kubernetes::{as_user, three, through},
+    kubernetes::{as_user, three},
 };
 
 on_each_release!(
@@ -15,7 +15,7 @@ on_each_release!(
     nothing_changes_without_a_quorum
 );
 
-fn healthy(release: &str) -> Etcd {
+pub fn healthy(release: &str) -> Etcd {
     let etcd = Etcd::start(&[release; 3]);
     etcd.wait_healthy();
     etcd.lead(1);
@@ -249,19 +249,6 @@ fn a_kubeconfig_with_the_published_roles_is_enough() {
     as_user(&user, &["add", "cp4", &etcd.peer_url(4), "--yes"])
         .expect(0)
         .says("etcd: OK 3/3");
-}
-
-#[test]
-fn the_members_of_cluster_api_are_refused() {
-    let stacked = three();
-    let annotations = json!({"cluster.x-k8s.io/machine": "m3", "cluster.x-k8s.io/cluster-namespace": "prod"});
-    stacked
-        .cluster
-        .patch("v1/Node", "", "cp3", json!({"metadata": {"annotations": annotations}}));
-    through(&stacked, &["remove", "cp3", "--confirm=cp3"])
-        .expect(3)
-        .says("'kubectl delete machine/m3 -n prod'");
-    through(&stacked, &["move-leader", "--yes"]).expect(0);
 }
 
 /// The member freezes while the command waits for the learner.

@@ -11,14 +11,10 @@ use crate::{
 
 type Case = fn(&Seat<'_>);
 
-#[test]
-#[ignore = "takes minutes: run make test-kubeadm"]
-fn each_incident_ends_healthy_and_with_its_data() {
-    if !Kubeadm::is_available() {
-        return;
-    }
-    let cluster = Kubeadm::up();
-    let seat = Seat::new(&cluster);
+on_kubeadm!(each_incident_ends_healthy_and_with_its_data);
+
+fn each_incident_ends_healthy_and_with_its_data(cluster: &Kubeadm) {
+    let seat = Seat::new(cluster);
     assert!(cluster.kubectl(&["create", "configmap", "before"]).status.success());
     let cases: [(&str, Case); 8] = [
         ("kubeconfig", with_only_a_kubeconfig),
@@ -58,9 +54,9 @@ fn wait_for_the_api_server(seat: &Seat<'_>) {
     });
 }
 
-const BRIEF: [&str; 3] = ["--request-timeout=1s", "--timeout=6s", "--wait=4m"];
+pub const BRIEF: [&str; 3] = ["--request-timeout=1s", "--timeout=6s", "--wait=4m"];
 
-fn by_ssh(seat: &Seat<'_>, args: &[&str]) -> Ran {
+pub fn by_ssh(seat: &Seat<'_>, args: &[&str]) -> Ran {
     seat.look(&[args, &seat.by_name(), &BRIEF].concat())
 }
 

@@ -62,6 +62,8 @@ programs=(
 	"ctr|containerd|$containerd/ctr|-s -w|no version|no_btrfs,no_zfs"
 	"runc|runc|github.com/opencontainers/runc|-s -w|no version|cgo,seccomp"
 	"etcd-3.5.21|etcd-3.5.21|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.5.21"
+	"etcdctl-3.5|etcd-3.5-tools|go.etcd.io/etcd/etcdctl/v3|-s -w|no version"
+	"etcdutl-3.5|etcd-3.5-tools|go.etcd.io/etcd/etcdutl/v3|-s -w|no version"
 	"etcd-3.7.0|etcd-3.7.0|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.7.0"
 )
 
@@ -268,7 +270,7 @@ test | kubeadm)
 	[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl calico calico-felix cni-bridge $cni_plugins"
 	if prepare_nodes; then
 		chosen+=" $nodes"
-		[ "$part" = test ] || chosen+=" kubeadm kube-proxy"
+		[ "$part" = test ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5"
 	fi
 	;;
 *) die "unknown argument: $part" "usage: build.sh [control-plane|etcd|nodes|kubeadm|gate]" ;;
@@ -322,6 +324,9 @@ if [ ${#missing[@]} -gt 0 ]; then
 fi
 
 if is_chosen kubeadm; then
+	mkdir -p "$bed/etcd/usr/local/bin"
+	for name in etcd etcdctl etcdutl; do cp -L "$bin/$name-3.5" "$bed/etcd/usr/local/bin/$name"; done
+	"$here/archive.sh" localhost/etcd:3.5 '' "$bed/etcd" "$bin/etcd-3.5.tar"
 	install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
 	if image=$("$here/kubeadm/image.sh" "$bin" "$store"); then
 		ln -sfn "${image#"$bed/"}" "$bed/kubeadm-host"

@@ -6,7 +6,7 @@
 #   bed.sh run [worker]     runs until the end of stdin (Ctrl-D). When the cluster is ready, it prints the ID of the first process
 #                           in the outer namespaces, the folder of the cluster, its cgroup, and the image of its hosts
 #
-# Needs root, and the image of ../build.sh.
+# Needs root, and the image of ../build.sh. OLD_ETCD can name the container image of etcd 3.5.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -46,9 +46,11 @@ node_registration() { # name, number
 		  imagePullPolicy: Never
 		  ignorePreflightErrors: [SystemVerification]
 		  kubeletExtraArgs: [{name: node-ip, value: 10.77.0.$2}]
+		${OLD_ETCD:+$patches}
 	YAML
 }
 
+readonly patches='patches: {directory: /root/patches}'
 readonly token=abcdef.0123456789abcdef
 readonly certificate_key=0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 
@@ -108,9 +110,21 @@ boot() { # name
 	die "containerd of $1 did not start"
 }
 
+# kubeadm writes two flags that etcd 3.5 does not know.
+use_old_etcd() { # host
+	host exec "$1" ctr --namespace k8s.io images import - <"$OLD_ETCD" >/dev/null
+	host exec "$1" sh -c 'mkdir /root/patches && cat >/root/patches/etcd+json.yaml' <<-YAML
+		- {op: replace, path: /spec/containers/0/image, value: "localhost/etcd:3.5"}
+		- {op: test, path: /spec/containers/0/command/5, value: --feature-gates=InitialCorruptCheck=true}
+		- {op: replace, path: /spec/containers/0/command/5, value: --experimental-initial-corrupt-check=true}
+		- {op: remove, path: /spec/containers/0/command/-1}
+	YAML
+}
+
 kubeadm_on() { # host, command, further arguments; the configuration is on stdin
 	local name=$1 log=$BED/logs/$1-kubeadm-$2.log
 	host exec "$name" sh -c 'cat >/root/kubeadm.yaml'
+	[ -z "${OLD_ETCD:-}" ] || use_old_etcd "$name"
 	host exec "$name" kubeadm "${@:2}" --config /root/kubeadm.yaml >"$log" 2>&1 </dev/null || {
 		tail -30 "$log" >&2
 		die "kubeadm $2 failed on $name"

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     access::{Access, Look},
-    decide::{Level, Verdict},
+    decide::Level,
     options::Consent,
     plan::{Action, Cluster, Goal, History, Operation, Plan, Step, Task, plan},
     render::operation::{self as render, Report},
@@ -275,22 +275,20 @@ impl Runner<'_> {
         Ok(true)
     }
 
-    /// An empty plan verifies a change. `recover` promises more: a healthy cluster.
     async fn verify(&mut self) -> Result<()> {
-        let is_recovery = self.operation.name() == "recover";
-        if is_recovery || matches!(self.operation, Operation::Defrag(_)) {
+        if self.operation.compares_data() {
             (self.look.facts, self.look.diagnosis) = self.access.diagnose().await;
         }
         let diagnosis = &self.look.diagnosis;
-        let is_left = |id: &str| id == "H1" || (is_recovery && ["M1", "M12", "L1", "C1", "C3", "C5"].contains(&id));
-        let is_broken =
-            !matches!(diagnosis.verdict, Verdict::Ok | Verdict::AtRisk) || !self.cluster().not_working().is_empty();
-        let has_failed = (is_recovery && is_broken) || diagnosis.findings.iter().any(|finding| is_left(finding.id));
+        let has_failed = self.operation.leaves_problems(diagnosis, &self.cluster());
+        self.plan
+            .notes
+            .extend(self.operation.unchecked(&self.look.facts, diagnosis));
         if !self.has_begun && !has_failed {
             self.ui.status("nothing to do");
         }
         self.ui.data(&render::verdict(diagnosis));
-        if is_recovery || has_failed {
+        if self.operation.is_recovery() || has_failed {
             self.show_findings();
         }
         self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));

@@ -36,6 +36,14 @@ pub struct Installer {
     pub unit: &'static str,
 }
 
+/// The manifests of kubeadm, that of etcd first.
+pub const STATIC_PODS: [&str; 4] = [
+    "etcd.yaml",
+    "kube-apiserver.yaml",
+    "kube-controller-manager.yaml",
+    "kube-scheduler.yaml",
+];
+
 pub const INSTALLERS: [Installer; 3] = [
     Installer {
         layout: Layout::Rke2,

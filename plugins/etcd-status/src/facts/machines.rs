@@ -112,6 +112,18 @@ impl Manifest {
 }
 
 impl Local {
+    /// The line of the log with which etcd has crashed.
+    pub fn fatal_line(&self) -> Option<&String> {
+        self.log
+            .iter()
+            .rfind(|line| line.contains("\"level\":\"fatal\"") || line.starts_with("panic: "))
+    }
+
+    /// A stack trace can be longer than the part of the log that was read.
+    pub fn has_crashed(&self) -> bool {
+        self.fatal_line().is_some() || self.log.iter().any(|line| line.starts_with("goroutine "))
+    }
+
     /// The installer whose files the node has.
     pub fn layout(&self) -> Layout {
         let has_files =

@@ -21,7 +21,7 @@ pub use self::{
     hosts::HostAnswer,
     kubernetes::{ETCD_ROLE, Kubernetes, Listed, Node, Pod, flag},
     last_look::LastLook,
-    layout::{INSTALLERS, Layout},
+    layout::{INSTALLERS, Layout, STATIC_PODS},
     machines::{Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
     restore::{RESTORE, Restore},
     sample::{PROXY, Response, Sample, Via},

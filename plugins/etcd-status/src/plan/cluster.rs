@@ -10,7 +10,7 @@ use super::refusal;
 use crate::{
     advisories,
     decide::{Diagnosis, Row, State, Verdict, advice::Owner, host, is_disputed, own_command},
-    facts::{Facts, Layout, Local, MANIFESTS, Manifest, flag},
+    facts::{Facts, Layout, Local, MANIFESTS, Manifest, STATIC_PODS, flag},
 };
 
 /// The largest lag of a member that is in sync, in raft entries. etcd itself accepts a tenth of the whole log.
@@ -316,18 +316,14 @@ impl Node {
 
     /// The manifests of other static pods that were moved aside with that of etcd.
     pub fn moved_with_it(&self) -> Vec<String> {
-        const PODS: [&str; 3] = [
-            "kube-apiserver.yaml",
-            "kube-controller-manager.yaml",
-            "kube-scheduler.yaml",
-        ];
+        let others = &STATIC_PODS[1..];
         let Some(folder) = self.manifest().map(Manifest::folder) else {
             return Vec::new();
         };
         // A backup beside a folder in use can have pods that were removed on purpose.
-        let is_whole = folder.starts_with(MANIFESTS) && !PODS.iter().any(|name| self.has_file(MANIFESTS, name));
+        let is_whole = folder.starts_with(MANIFESTS) && !others.iter().any(|name| self.has_file(MANIFESTS, name));
         let is_pod =
-            |name: &str| PODS.contains(&name) || (is_whole && name.ends_with(".yaml") && !name.starts_with("etcd"));
+            |name: &str| others.contains(&name) || (is_whole && name.ends_with(".yaml") && !name.starts_with("etcd"));
         let names = self
             .local
             .folders

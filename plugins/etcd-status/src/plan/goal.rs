@@ -127,7 +127,7 @@ impl Goal {
                 Error::refused(format!("{} manages the members of this etcd", owner.name())).hint(owner.hint(node)),
             );
         }
-        if operation.name() != "recover" {
+        if !operation.is_recovery() {
             cluster.check_quorum()?;
         }
         let id = |name: &String| cluster.find(name).map(Peer::id);

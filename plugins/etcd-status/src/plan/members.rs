@@ -293,6 +293,12 @@ impl Planner<'_> {
         if !peer.is_in_sync() {
             self.wait(&peer.name, "has all data");
         }
+        if peer.lag.is_none() {
+            self.plan.warnings.push(format!(
+                "cannot read the lag of {}: only etcd checks it, and accepts 90% of the log",
+                peer.name
+            ));
+        }
         let step = self.push(&peer.name, Action::Promote(id));
         step.after = Some(Margin::new(now.voters + 1, now.healthy + 1));
         step.risk = (now.voters == 1).then(|| "with two voters, a failure of either stops all writes".to_owned());

@@ -9,6 +9,7 @@ mod goal;
 mod members;
 mod recover;
 mod restore;
+mod result;
 mod space;
 mod step;
 #[cfg(test)]

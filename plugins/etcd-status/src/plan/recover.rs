@@ -101,12 +101,8 @@ impl Planner<'_> {
             let running = self.cluster.voters().filter(|peer| peer.answers).count();
             let awaits_list = !self.cluster.has_list && self.history.elapsed < STARTING;
             let can_work = !is_up || awaits_list || running >= self.cluster.margin().need;
-            let has_crashed = node.local.log.iter().any(|line| {
-                ["\"fatal\"", "panic", "goroutine "]
-                    .iter()
-                    .any(|mark| line.contains(mark))
-            });
-            let is_due = !node.local.is_running && node.local.kubelet == "active" && !has_crashed;
+
+            let is_due = !node.local.is_running && node.local.kubelet == "active" && !node.local.has_crashed();
             if can_work && (is_repaired || self.history.elapsed < if is_due { BACK_OFF } else { STARTING }) {
                 starting.push(node.name);
             }

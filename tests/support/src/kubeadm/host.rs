@@ -54,6 +54,13 @@ impl<'a> Host<'a> {
         text(&output.stdout)
     }
 
+    /// Copies a program of the test bed to `/usr/local/bin`.
+    pub fn install(&self, program: &str) {
+        let file = std::fs::File::open(crate::program(program).unwrap()).unwrap();
+        let mut copy = self.command(&["install", "/dev/stdin", &format!("/usr/local/bin/{program}")]);
+        assert!(copy.stdin(file).status().unwrap().success());
+    }
+
     /// Cuts the power: all processes, mounts and links of the host end at once. Its disk stays.
     pub fn power_off(&self) {
         self.act("off");

@@ -62,17 +62,34 @@ impl Kubeadm {
 
     /// Starts three control planes: `cp1`, `cp2`, `cp3`. Returns when all nodes and pods are Ready.
     pub fn up() -> Self {
-        Self::start(false).unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
+        Self::start(false, "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
     }
 
     /// The same with a worker, `w1`.
     pub fn with_worker() -> Self {
-        Self::start(true).unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
+        Self::start(true, "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
     }
 
-    fn start(worker: bool) -> Result<Self> {
+    /// Three control planes with the server and the tools of etcd 3.5.
+    pub fn with_etcd_3_5() -> Self {
+        let image = binaries::find("etcd-3.5.tar").unwrap_or_else(|e| panic!("{e:#}"));
+        let cluster = Self::start(false, &image.to_string_lossy())
+            .unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"));
+        assert!(
+            cluster
+                .host(3)
+                .read(&["sh", "-c", "/proc/$(pgrep -x etcd)/exe --version"])
+                .contains("Version: 3.5.")
+        );
+        cluster
+    }
+
+    fn start(worker: bool, old_etcd: &str) -> Result<Self> {
         let mut command = Command::new(scripts().join("bed.sh"));
-        command.arg("run").args(worker.then_some("worker"));
+        command
+            .env("OLD_ETCD", old_etcd)
+            .arg("run")
+            .args(worker.then_some("worker"));
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut bed = spawn(command).context("failed to start bed.sh")?;
         let mut line = String::new();

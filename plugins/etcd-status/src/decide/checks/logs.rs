@@ -161,8 +161,7 @@ fn known(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<Reas
 
 /// Without a known error, the end of the log can explain it.
 fn last(machine: &Machine, local: &Local) -> Reason {
-    let is_last = |line: &&String| line.contains("\"level\":\"fatal\"") || line.starts_with("panic: ");
-    match local.log.iter().rev().find(is_last) {
+    match local.fatal_line() {
         Some(line) => (
             format!(": {}", short(&message(line))),
             on_node(machine, "crictl logs $(crictl ps -aq --name etcd | head -n 1)"),

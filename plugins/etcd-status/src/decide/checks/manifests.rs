@@ -14,16 +14,8 @@ use super::{
 };
 use crate::{
     decide::{advice, own_command},
-    facts::{Layout, Local, MANIFESTS, Machine, Manifest},
+    facts::{Layout, Local, MANIFESTS, Machine, Manifest, STATIC_PODS},
 };
-
-/// The static pods of kubeadm.
-const PODS: [&str; 4] = [
-    "etcd.yaml",
-    "kube-apiserver.yaml",
-    "kube-controller-manager.yaml",
-    "kube-scheduler.yaml",
-];
 
 /// M12: etcd does not run, because its manifest was moved or deleted.
 pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -53,7 +45,7 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
         }
         let files = local.folders.get(MANIFESTS).map(|folder| &folder.entries);
         let (evidence, hint) = match local.manifests.first() {
-            _ if files.is_some_and(|files| files.contains_key(PODS[0])) => (
+            _ if files.is_some_and(|files| files.contains_key(STATIC_PODS[0])) => (
                 format!("{MANIFESTS}/etcd.yaml is not a valid manifest"),
                 format!("correct it; on node {node}, as root: 'journalctl -u kubelet -n 50' shows the error"),
             ),
@@ -120,8 +112,8 @@ fn put_back(local: &Local, copy: &Manifest) -> String {
         let moved = local.folders.get(folder);
         moved.is_some_and(|moved| moved.entries.contains_key(*name)) && !current.entries.contains_key(*name)
     };
-    let with_it = PODS.iter().skip(1).copied().filter(is_moved);
-    let paths: Vec<String> = std::iter::once(PODS[0])
+    let with_it = STATIC_PODS.iter().skip(1).copied().filter(is_moved);
+    let paths: Vec<String> = std::iter::once(STATIC_PODS[0])
         .chain(with_it)
         .map(|name| format!("{folder}/{name}"))
         .collect();
