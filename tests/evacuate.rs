@@ -36,6 +36,8 @@ mod help;
 mod kubeconfigs;
 #[path = "evacuate/library.rs"]
 mod library;
+#[path = "evacuate/machines/mod.rs"]
+mod machines;
 #[path = "evacuate/peers.rs"]
 mod peers;
 #[path = "evacuate/questions.rs"]
@@ -52,6 +54,8 @@ mod saved;
 mod surge;
 #[path = "evacuate/surprises.rs"]
 mod surprises;
+#[path = "evacuate/velero.rs"]
+mod velero;
 #[path = "evacuate/volumes.rs"]
 mod volumes;
 #[path = "evacuate/witness.rs"]

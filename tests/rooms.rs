@@ -19,7 +19,9 @@ const EVACUATE: &[&[&str]] = &[
     &["after", "dry_run"],
     &["time"],
     &["plan"],
-    &["run", "roll"],
+    &["roll"],
+    &["host"],
+    &["run"],
 ];
 const FINALIZE: &[&[&str]] = &[
     &["facts", "words", "exit"],
@@ -178,6 +180,7 @@ fn rooms_that_decide_read_no_clock() {
         "evacuate/src/rules",
         "evacuate/src/engine",
         "evacuate/src/preflight",
+        "evacuate/src/host/decide",
         "finalize/src/diagnose",
         "finalize/src/ladder",
         "finalize/src/scan",

@@ -22,6 +22,7 @@ pub mod signals;
 pub mod ssh;
 pub mod tls;
 pub mod ui;
+pub mod velero;
 pub mod webhooks;
 
 use std::future::Future;

@@ -245,3 +245,27 @@ fn with_two_cnis_pods_move_and_budgets_hold() {
         assert_eq!(kept["status"]["containerStatuses"][0]["restartCount"], 0);
     });
 }
+
+#[test]
+#[ignore = "takes minutes: run make test-kubeadm"]
+fn velero_backs_up_before_the_removal() {
+    with_calico(|bed| {
+        let admin = format!("--kubeconfig={}", bed.cluster.kubeconfig().display());
+        let login = [bed.hosts.flags(), bed.hosts.addresses(), vec![admin]].concat();
+        let purge = |limit: &str| {
+            run(
+                bed.cluster,
+                &login,
+                &["calico", "--yes", "--velero", "--velero-timeout", limit],
+            )
+        };
+        testsupport::Velero::define(bed.cluster);
+        purge("1s").expect(5).says("namespaces: default, kube-system");
+        assert!(bed.cordoned().is_empty());
+        let _server = testsupport::Velero::start(bed.cluster);
+        purge("2m")
+            .expect(0)
+            .says("velero restore create --from-backup kubectl-cni-purge-");
+        bed.assert_removed();
+    });
+}

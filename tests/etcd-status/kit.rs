@@ -1,13 +1,12 @@
 //! How the plugin is run.
 
 use std::{
-    collections::BTreeSet,
     process::{Child, Command, Stdio},
     time::Duration,
 };
 
 use serde_json::Value;
-use testsupport::{Etcd, Live, Ran};
+use testsupport::{Etcd, Ran};
 
 pub const PLUGIN: &str = env!("CARGO_BIN_EXE_kubectl-etcd_status");
 
@@ -151,37 +150,6 @@ pub fn line_after<'a>(ran: &'a Ran, title: &str) -> &'a str {
         .skip_while(|line| !line.starts_with(title))
         .nth(1)
         .unwrap()
-}
-
-/// Kills the plugin after each new result line and starts it again, until it prints `last`. Returns all result lines.
-pub fn killed_at_each_step(command: impl Fn() -> Command, last: &str, mut after: impl FnMut(&str)) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    loop {
-        let mut live = Live::start(command());
-        let known: BTreeSet<String> = lines.iter().cloned().collect();
-        let has_news = |said: &str| {
-            said.lines()
-                .take_while(|line| *line != "--- stderr")
-                .any(|line| !known.contains(line))
-        };
-        while live.is_running() && !has_news(&live.said()) {
-            std::thread::sleep(Duration::from_millis(5));
-        }
-        let is_last = !live.is_running() || live.said().split("--- stderr").next().unwrap().contains(last);
-        if !is_last {
-            live.signal("KILL");
-        }
-        let ran = live.finish();
-        eprintln!("after {:?}: {}", ran.took, ran.text());
-        for line in ran.stdout.lines().filter(|line| !known.contains(*line)) {
-            after(line);
-            lines.push(line.to_owned());
-        }
-        if is_last {
-            ran.expect(0);
-            return lines;
-        }
-    }
 }
 
 /// Makes a test of each function for each release of etcd.

@@ -1,7 +1,7 @@
 //! Changes of the leader and of the members.
 
 use serde_json::{Value, json};
-use testsupport::{DEFAULT_TIMEOUT, Etcd, Live, Ran, Stacked, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Etcd, Live, Ran, Stacked, killed_at_each_step, wait_for};
 
 use crate::{
     kit::*,

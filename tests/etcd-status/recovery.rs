@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Ran, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Ran, killed_at_each_step, wait_for};
 
 use crate::{
     kit::*,

@@ -1,6 +1,6 @@
 //! `defrag`, `usage`, and `recover` of a full database.
 
-use testsupport::{DEFAULT_TIMEOUT, Etcd, Live, Stacked, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Etcd, Live, Stacked, killed_at_each_step, wait_for};
 
 use crate::{kit::*, kubernetes::through};
 

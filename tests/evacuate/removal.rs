@@ -196,7 +196,7 @@ fn b22_what_would_be_stranded_is_refused() {
       cause: node/b22r-a runs an etcd member, which would still count towards quorum after the node is deleted: kube-system/etcd-b22r-a
       cause: the data of this claim exists only on node/b22r-a and would be lost to the cluster: b22r/data
       hint: add another control plane node first
-      hint: if another control plane node is Ready, run 'kubectl evacuate b22r-a', then 'kubeadm reset' on the machine, then 'kubectl delete node b22r-a'; without another one, the reset destroys the cluster
+      hint: to remove its member too, and reset its machine by SSH, run 'kubectl evacuate b22r-a --reset'
       hint: first copy the data elsewhere, then delete the claim
     --- exit Some(3)
     ");

@@ -64,6 +64,9 @@ programs=(
 	"etcd-3.5.21|etcd-3.5.21|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.5.21"
 	"etcdctl-3.5|etcd-3.5-tools|go.etcd.io/etcd/etcdctl/v3|-s -w|no version"
 	"etcdutl-3.5|etcd-3.5-tools|go.etcd.io/etcd/etcdutl/v3|-s -w|no version"
+	"velero|velero|github.com/vmware-tanzu/velero/cmd/velero|-s -w|no version"
+	"velero-aws|velero-aws|github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws|-s -w|no version"
+	"gofakes3|s3|github.com/johannesboyne/gofakes3/cmd/gofakes3|-s -w|no version"
 	"etcd-3.7.0|etcd-3.7.0|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.7.0"
 )
 
@@ -270,7 +273,7 @@ test | kubeadm)
 	[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl calico calico-felix cni-bridge $cni_plugins"
 	if prepare_nodes; then
 		chosen+=" $nodes"
-		[ "$part" = test ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5"
+		[ "$part" = test ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5 velero velero-aws gofakes3"
 	fi
 	;;
 *) die "unknown argument: $part" "usage: build.sh [control-plane|etcd|nodes|kubeadm|gate]" ;;

@@ -159,6 +159,10 @@ impl Run<'_> {
                 }
             };
         }
+        let velero = match self.velero().await {
+            Ok(velero) => velero,
+            Err(error) => return self.not_started(error),
+        };
         if dry_run != DryRun::None {
             if format.is_document() {
                 return render::document::show(ui, format, dry_run, preview, &Report::default(), Exit::Done);
@@ -171,6 +175,11 @@ impl Run<'_> {
             Ok(backup) => backup,
             Err(error) => return self.not_started(error),
         };
+        if let Some(velero) = velero
+            && let Err(error) = velero.run(ui).await
+        {
+            return self.not_started(error);
+        }
         let signal = Cell::new(None);
         if let Some(installed) = self.installed
             && let Err(error) = installed.empty_nodes(self, &backup, &signal).await
@@ -200,6 +209,17 @@ impl Run<'_> {
             Some(signal) => Err(Error::new(signal, "interrupted").hint(CONTINUE)),
             None => restored.map(|()| exit),
         }
+    }
+
+    async fn velero(&self) -> Result<Option<upkeep::velero::Planned<'_>>> {
+        let Some(connection) = &self.access.connection else {
+            return Ok(None);
+        };
+        self.cli
+            .removal
+            .velero
+            .plan(connection, &self.preview.namespaces(), self.ui)
+            .await
     }
 
     /// Creates the folder for the backup, asks the user, and makes the last check.

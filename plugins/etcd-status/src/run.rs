@@ -52,7 +52,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
             };
             let report = act::operate(&open(cli, ui).await?, &operation, &consent, &lines).await;
             if let Some(format) = form.document() {
-                data::document(ui, format, "EtcdOperation", Some(&report), report.error.as_ref())?;
+                upkeep::output::outcome(ui, format, "EtcdOperation", Some(&report), report.error.as_ref())?;
             }
             report.error.map_or(Ok(Exit::Done), Err)
         }
@@ -100,7 +100,7 @@ async fn status(cli: &Cli, access: &Access) -> (Facts, Diagnosis) {
 /// Programs get a document also after an error.
 fn print<T: Serialize>(ui: &Ui, form: Form, kind: &'static str, result: Result<T>, show: impl Fn(&T)) -> Result<Exit> {
     match form.document() {
-        Some(format) => data::document(ui, format, kind, result.as_ref().ok(), result.as_ref().err())?,
+        Some(format) => upkeep::output::outcome(ui, format, kind, result.as_ref().ok(), result.as_ref().err())?,
         None => result.iter().for_each(show),
     }
     result.map(|_| Exit::Done)

@@ -102,7 +102,7 @@ pub fn note_questions(ui: &Ui, options: &Options, preview: &Preview) {
 }
 
 /// The flags that need a confirmation, each with its question.
-fn questions(options: &Options, preview: &Preview) -> impl Iterator<Item = (&'static str, String)> {
+pub fn questions(options: &Options, preview: &Preview) -> impl Iterator<Item = (&'static str, String)> {
     let all = [
         ("--delete", removal(options, preview)),
         ("--on-blocked=delete-after", deletion(options, preview)),

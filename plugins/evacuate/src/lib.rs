@@ -19,6 +19,7 @@ mod dry_run;
 mod engine;
 mod facts;
 mod gather;
+mod host;
 mod leftovers;
 mod plan;
 mod preflight;

@@ -1,5 +1,7 @@
 //! The plan of an evacuation, made before the first change, and its run.
 
+mod extras;
+
 use std::{
     cell::{Cell, RefCell},
     collections::BTreeSet,

@@ -28,6 +28,7 @@ const AGENT: Agent = Agent {
 pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     log_to_stderr(cli.kube.verbosity, ui);
     let options = cli.options()?;
+    let host = cli.host_options()?;
     let time = Time::new(options.timeout);
     DryRun::warn(cli.dry_run, ui);
     let connection = time.within(READING, connect(&cli.kube, &AGENT, ui)).await?;
@@ -35,13 +36,17 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         let back = join(crate::restore(&connection, &options, ui), greet(ui, &connection));
         return time.within(BACK, back.map(|(exit, _)| exit)).await;
     }
+    if let Some(host) = host {
+        return Box::pin(crate::host::run(&connection, &options, &host, time, ui)).await;
+    }
     let format = options.format;
-    let plan = Plan::make(&connection, options, None, time, ui).await?;
+    let mut plan = Plan::make(&connection, options, None, time, ui).await?;
     if plan.is_empty() {
         ui.status("No resources found");
         document::of_preview(&Preview::default(), "none", "done", Exit::Done).print(ui, format)?;
         return Ok(Exit::Done);
     }
 
+    plan.back_up(&cli.velero, ui).await?;
     Ok(plan.run(ui, None).await?.exit)
 }

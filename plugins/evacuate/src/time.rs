@@ -11,6 +11,8 @@ use crate::engine::event::Millis;
 pub const READING: &str = "the cluster was read; nothing was changed";
 /// The same for a dry run.
 pub const DRY_RUN: &str = "the dry run ended; nothing was changed";
+/// The same for `--velero`.
+pub const BACKUP: &str = "the Velero backup completed; nothing else was changed";
 /// The same for `--uncordon`.
 pub const BACK: &str = "every node was restored; re-run to continue";
 

@@ -36,6 +36,22 @@ pub fn write_new(path: &Path, text: &str) -> Result<()> {
     sync_folder(path)
 }
 
+/// The file appears only when it is complete: a partial backup would look like a whole one.
+pub fn write_whole(path: &Path, content: &[u8]) -> Result<()> {
+    if path.exists() {
+        return Err(std::io::ErrorKind::AlreadyExists.into());
+    }
+    path.parent().map_or(Ok(()), make_folder)?;
+    let part = path.with_extension("part");
+    let mut file = private().write(true).create_new(true).open(&part)?;
+    let written = file.write_all(content).and_then(|()| file.sync_all());
+    drop(file);
+    written
+        .and_then(|()| std::fs::rename(&part, path))
+        .inspect_err(|_| drop(std::fs::remove_file(&part)))?;
+    sync_folder(path)
+}
+
 /// Adds a line to a file.
 pub fn append(path: &Path, line: &str) -> Result<()> {
     let mut file = private().append(true).create(true).open(path)?;
@@ -72,5 +88,26 @@ fn sync(folder: &Path) -> Result<()> {
     match folder {
         _ if folder == Path::new("") || !cfg!(unix) => Ok(()),
         folder => File::open(folder)?.sync_all(),
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_is_private_and_replaces_no_other() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("cp1.state.gz");
+        write_whole(&path, b"\x1f\x8b\0").unwrap();
+        assert_eq!(std::fs::read(&path).unwrap(), b"\x1f\x8b\0");
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::PermissionsExt as _;
+            assert_eq!(std::fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
+        }
+        assert!(write_whole(&path, b"x").is_err());
+        assert_eq!(std::fs::read(&path).unwrap().len(), 3);
     }
 }

@@ -123,6 +123,17 @@ impl Backup {
         Ok(file)
     }
 
+    /// Saves another file, and waits until it is on the disk. `name` can begin with a subfolder.
+    ///
+    /// # Errors
+    /// As [`Backup::save`].
+    pub fn save_file(&self, name: &str, content: &[u8]) -> Result<PathBuf> {
+        self.prepare()?;
+        let path = self.folder.join(name);
+        files::write_whole(&path, content).map_err(|e| self.failed().caused_by(e))?;
+        Ok(path)
+    }
+
     /// Deletes the backup of an object that was not changed.
     pub fn discard(&self, file: &Path) {
         let name = file.file_name().unwrap_or_default();

@@ -1,8 +1,10 @@
 //! The formats of `-o`: a table for people, JSON or YAML for programs, names for pipes.
 
+mod outcome;
 mod table;
 mod visible;
 
+pub use outcome::outcome;
 pub use table::table;
 
 use serde::Serialize;

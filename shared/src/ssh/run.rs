@@ -101,6 +101,28 @@ impl Host {
         }
     }
 
+    /// As [`Host::succeed`], for a script that reads a number, so many lines with `words`, and then `data`.
+    ///
+    /// # Errors
+    /// Also if a word has a line break.
+    pub async fn call(
+        &self,
+        script: Script,
+        words: &[&str],
+        data: &[u8],
+        limit: Duration,
+    ) -> Result<Vec<u8>, HostError> {
+        if words.iter().any(|word| word.contains(['\n', '\0'])) {
+            return Err(HostError::Script(super::Evidence {
+                node: self.node.clone(),
+                said: "a name or a path has a line break".to_owned(),
+                next: String::new(),
+            }));
+        }
+        let head = format!("{}\n{}\n", words.len(), words.join("\n"));
+        self.succeed(script, &[head.as_bytes(), data].concat(), limit).await
+    }
+
     /// From 10 logins at a time, sshd drops some before they begin (`MaxStartups`), and all nodes can be behind one jump host.
     async fn attempt(
         &self,

@@ -11,6 +11,23 @@ const GAP: usize = 3;
 const NARROWEST: usize = 20;
 
 impl Ui {
+    /// Prints a numbered list to stderr, escaped.
+    pub fn steps(&self, steps: impl Iterator<Item = String>) {
+        for (number, step) in steps.enumerate() {
+            let text = super::escape(&step);
+            let text = if self.can_redraw() {
+                super::broken(&text, self.width().saturating_sub(5))
+            } else {
+                text
+            };
+            self.status(&format!(
+                "{:>3}. {}",
+                number + 1,
+                text.lines().map(str::trim).collect::<Vec<&str>>().join("\n     ")
+            ));
+        }
+    }
+
     /// The text of a table for stdout.
     pub fn table(&self, headers: &[&str], rows: Vec<Vec<String>>) -> String {
         fitted(headers, rows, self.is_stdout_tty().then(|| self.width()))

@@ -1,6 +1,7 @@
 //! A plugin that still runs: its output so far, signals to it, and its end.
 
 use std::{
+    collections::BTreeSet,
     io::{BufRead, BufReader, Read},
     process::{Child, Command, Output, Stdio},
     sync::{Arc, Mutex},
@@ -134,5 +135,36 @@ impl Drop for Live {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
+    }
+}
+
+/// Kills the plugin after each new result line and starts it again, until it prints `last`. Returns all result lines.
+pub fn killed_at_each_step(command: impl Fn() -> Command, last: &str, mut after: impl FnMut(&str)) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    loop {
+        let mut live = Live::start(command());
+        let known: BTreeSet<String> = lines.iter().cloned().collect();
+        let has_news = |said: &str| {
+            said.lines()
+                .take_while(|line| *line != "--- stderr")
+                .any(|line| !known.contains(line))
+        };
+        while live.is_running() && !has_news(&live.said()) {
+            std::thread::sleep(Duration::from_millis(5));
+        }
+        let is_last = !live.is_running() || live.said().split("--- stderr").next().unwrap().contains(last);
+        if !is_last {
+            live.signal("KILL");
+        }
+        let ran = live.finish();
+        eprintln!("after {:?}: {}", ran.took, ran.text());
+        for line in ran.stdout.lines().filter(|line| !known.contains(*line)) {
+            after(line);
+            lines.push(line.to_owned());
+        }
+        if is_last {
+            ran.expect(0);
+            return lines;
+        }
     }
 }

@@ -10,7 +10,7 @@ bin=$1
 store=$2
 # The documentation of kubeadm uses haproxy in front of several API servers. Here it runs outside of the hosts.
 packages=systemd,systemd-sysv,dbus,openssh-server,iptables,conntrack,socat,ethtool,iproute2,iputils-ping,kmod,procps
-packages+=,ipset,nftables,ca-certificates,haproxy
+packages+=,ipset,nftables,ca-certificates,haproxy,curl
 programs=(kubeadm kubelet kubectl containerd containerd-shim-runc-v2 ctr runc etcd etcdctl etcdutl kube-apiserver
 	kube-controller-manager kube-scheduler kube-proxy cni-bridge cni-host-local cni-loopback cni-portmap)
 

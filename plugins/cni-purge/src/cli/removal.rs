@@ -15,7 +15,7 @@ use crate::decide::target::Mode;
 #[command(next_help_heading = "Removal options")]
 pub struct RemovalArgs {
     /// For a deleted CNI: remove what it has left on nodes. Refuse nodes where pods still use it
-    #[arg(long, conflicts_with = "rescue")]
+    #[arg(long, conflicts_with_all = ["rescue", "velero"])]
     pub nodes_only: bool,
 
     /// For a deleted CNI: also stop the pods that still use it, and delete its API objects, node conditions and taints
@@ -45,6 +45,9 @@ pub struct RemovalArgs {
     /// With --nodes-only: clean the machines of --ssh-host, which belong to no cluster
     #[arg(long)]
     pub no_cluster: bool,
+
+    #[command(flatten)]
+    pub velero: upkeep::velero::VeleroArgs,
 
     /// Remove the CNI without asking for confirmation
     #[arg(long, short = 'y')]

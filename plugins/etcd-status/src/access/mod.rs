@@ -117,6 +117,15 @@ impl Access {
         })
     }
 
+    /// Uses the SSH connections of the caller, so that the user types no password twice.
+    #[must_use]
+    pub fn through(mut self, hosts: &upkeep::ssh::Hosts) -> Self {
+        if let Source::Ssh(nodes) = &mut self.source {
+            nodes.hosts = hosts.clone();
+        }
+        self
+    }
+
     /// Queries all members and runs the checks.
     pub async fn diagnose(&self) -> (Facts, Diagnosis) {
         let (facts, _) = self.facts(self.collector.clone()).await;

@@ -24,14 +24,7 @@ const PART: u64 = 16 << 20;
 
 /// Runs a function of `node.sh`, and returns its stdout.
 pub async fn script(host: &Host, words: &[&str], input: &[u8], limit: Duration) -> Result<String> {
-    if words.iter().any(|word| word.contains(['\n', '\0'])) {
-        return Err(Error::failed(format!(
-            "a name or a path of node {} has a line break",
-            host.node()
-        )));
-    }
-    let head = format!("{}\n{}\n", words.len(), words.join("\n"));
-    let output = host.succeed(SCRIPT, &[head.as_bytes(), input].concat(), limit).await?;
+    let output = host.call(SCRIPT, words, input, limit).await?;
     Ok(String::from_utf8_lossy(&output).into_owned())
 }
 

@@ -52,6 +52,11 @@ pub struct Diagnosis {
 }
 
 impl Diagnosis {
+    /// Whether several clusters answer.
+    pub fn is_disputed(&self) -> bool {
+        is_disputed(self.verdict, &self.rows, &self.other_endpoints)
+    }
+
     /// Whether the exit code is 1.
     pub fn is_bad(&self) -> bool {
         self.verdict != Verdict::Ok || self.findings.iter().any(|finding| finding.level >= Level::Warn)

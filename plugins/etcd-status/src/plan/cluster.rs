@@ -9,7 +9,7 @@ use upkeep_etcd::{Id, Member, Version, metrics::Alarm, quorum::Margin};
 use super::refusal;
 use crate::{
     advisories,
-    decide::{Diagnosis, Row, State, Verdict, advice::Owner, host, is_disputed, own_command},
+    decide::{Diagnosis, Row, State, Verdict, advice::Owner, host, own_command},
     facts::{Facts, Layout, Local, MANIFESTS, Manifest, STATIC_PODS, flag},
 };
 
@@ -120,7 +120,7 @@ impl Cluster {
             owner: Owner::of(facts, &diagnosis.rows),
             has_list: facts.samples.iter().any(|sample| sample.local_list().is_some()),
             is_lost: diagnosis.verdict == Verdict::Lost,
-            is_disputed: is_disputed(diagnosis.verdict, &diagnosis.rows, &diagnosis.other_endpoints),
+            is_disputed: diagnosis.is_disputed(),
             access: access
                 .map(|finding| (finding.evidence.clone(), finding.hint.clone().unwrap_or_default()))
                 .chain(faults)

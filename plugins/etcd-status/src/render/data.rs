@@ -1,59 +1,12 @@
-//! The output of `usage` and `snapshot`, and the frame of the documents of all operations.
+//! The output of `usage` and `snapshot`.
 
 use serde::Serialize;
-use upkeep::{
-    Error, Result,
-    output::{self, Format},
-    ui::{Ui, escape, human_bytes},
-};
+use upkeep::ui::{Ui, escape, human_bytes};
 
 use crate::{facts::Usage, plan::Snapshot};
 
 /// Resources in the table without `-o wide`.
 const SHOWN: usize = 20;
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Document<'a, T> {
-    kind: &'static str,
-    version: u8,
-    #[serde(flatten)]
-    content: Option<T>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    error: Option<Failure<'a>>,
-    exit_code: u8,
-}
-
-#[derive(Serialize)]
-struct Failure<'a> {
-    message: String,
-    causes: &'a [String],
-    hints: &'a [String],
-}
-
-/// # Errors
-/// The document cannot be written.
-pub fn document(
-    ui: &Ui,
-    format: Format,
-    kind: &'static str,
-    content: Option<impl Serialize>,
-    error: Option<&Error>,
-) -> Result<()> {
-    let document = Document {
-        kind,
-        version: 1,
-        content,
-        error: error.map(|error| Failure {
-            message: error.to_string(),
-            causes: error.causes(),
-            hints: error.hints(),
-        }),
-        exit_code: error.map_or(0, |error| error.exit().code()),
-    };
-    ui.document(&output::document(format, &document)?);
-    Ok(())
-}
 
 pub fn usage(ui: &Ui, usage: &Usage, wide: bool) {
     let total: u64 = usage.resources.iter().map(|resource| resource.bytes).sum();

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use upkeep::{
     Error,
-    ui::{Ui, broken, escape, human_bytes},
+    ui::{Ui, escape, human_bytes},
 };
 
 use crate::{
@@ -115,7 +115,7 @@ pub fn verdict(diagnosis: &Diagnosis) -> String {
 pub fn preview(ui: &Ui, diagnosis: &Diagnosis, plan: &Plan) {
     ui.paragraph(&verdict(diagnosis));
     ui.status("Steps:");
-    for (number, step) in plan.steps.iter().enumerate() {
+    ui.steps(plan.steps.iter().map(|step| {
         let after = step.after.map(|after| {
             format!(
                 "; then {}/{} (need {}), can lose {}",
@@ -125,18 +125,8 @@ pub fn preview(ui: &Ui, diagnosis: &Diagnosis, plan: &Plan) {
                 after.can_lose()
             )
         });
-        let text = escape(&planned(step)) + &after.unwrap_or_default();
-        let text = if ui.can_redraw() {
-            broken(&text, ui.width().saturating_sub(5))
-        } else {
-            text
-        };
-        ui.status(&format!(
-            "{:>3}. {}",
-            number + 1,
-            text.lines().map(str::trim).collect::<Vec<&str>>().join("\n     ")
-        ));
-    }
+        planned(step) + &after.unwrap_or_default()
+    }));
     let risks = plan.steps.iter().filter_map(|step| step.risk.as_ref());
     plan.warnings
         .iter()

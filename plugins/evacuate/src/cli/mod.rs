@@ -1,5 +1,6 @@
 //! The command line: every flag of `kubectl drain`, with the same name and meaning, and evacuate's own.
 
+mod host;
 mod switches;
 mod values;
 
@@ -55,6 +56,16 @@ Examples:
 
   # Empty a node and delete it from the cluster
   kubectl evacuate node1 --delete
+
+  # Reboot the nodes of a pool that need it, one after another
+  kubectl evacuate -l pool=a --reboot --if-needed --sudo
+
+  # Remove a kubeadm node from the cluster; join it again
+  kubectl evacuate node1 --reset --sudo
+  kubectl evacuate node1 --rejoin --sudo
+
+  # Remove unused images; no pod is evicted
+  kubectl evacuate node1 --prune-images --sudo
 
   # Let running Jobs finish, for up to an hour; evict all other pods at once
   kubectl evacuate node1 --wait-jobs=1h
@@ -245,6 +256,15 @@ pub struct Cli {
     /// Output format
     #[arg(long, short = 'o', value_name = "json|yaml|wide|name")]
     pub output: Option<Format>,
+
+    #[command(flatten)]
+    pub velero: upkeep::velero::VeleroArgs,
+
+    #[command(flatten)]
+    pub host: host::HostArgs,
+
+    #[command(flatten)]
+    pub ssh: upkeep::ssh::SshArgs,
 
     #[command(flatten)]
     pub kube: KubeArgs,

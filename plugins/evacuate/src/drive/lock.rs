@@ -23,6 +23,9 @@ use crate::{
     gather::locks::{Locks, annotation},
 };
 
+/// Stands for the UID in a lock that no Node owns.
+pub const NO_NODE: &str = "lock";
+
 /// The lock that this run has on a node.
 #[derive(Debug, Clone)]
 pub enum Lock {
@@ -100,7 +103,9 @@ impl Locks {
             uid: uid.to_owned(),
             ..OwnerReference::default()
         };
-        lease::lease(&node, &Claim::new(&self.me, Timestamp::now()))
+        let mut lease = lease::lease(&node, &Claim::new(&self.me, Timestamp::now()));
+        lease.metadata.owner_references.take_if(|_| uid == NO_NODE);
+        lease
     }
 
     /// Creates the Lease of a node, or takes over that of an ended run. A Lease that only looks stale is watched first;

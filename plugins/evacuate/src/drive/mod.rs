@@ -11,7 +11,7 @@ pub mod moves;
 pub mod patch;
 pub mod probe;
 pub mod publish;
-mod removal;
+pub mod removal;
 pub mod reply;
 pub mod runs;
 pub mod saving;

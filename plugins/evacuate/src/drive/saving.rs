@@ -56,7 +56,7 @@ impl RunBackup {
         self.backup().await?.prepare()
     }
 
-    async fn backup(&self) -> upkeep::Result<&Backup> {
+    pub async fn backup(&self) -> upkeep::Result<&Backup> {
         let make = async || {
             Backup::new(
                 manager().trim_start_matches("kubectl-"),

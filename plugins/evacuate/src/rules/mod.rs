@@ -2,6 +2,7 @@
 
 pub mod commands;
 pub mod filters;
+pub mod host;
 pub mod jobs;
 mod known;
 pub mod operators;

@@ -4,6 +4,7 @@ mod detach;
 pub mod node;
 pub mod objects;
 pub mod pods;
+pub mod reset;
 mod saved;
 
 use std::{cell::Cell, collections::BTreeMap, slice, time::Duration};

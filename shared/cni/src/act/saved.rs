@@ -1,16 +1,8 @@
 //! Writes the state of nodes into the folder of a run.
 
-use std::{
-    collections::BTreeSet,
-    fs::{self, OpenOptions},
-    io::{self, Write as _},
-    path::Path,
-};
+use std::collections::BTreeSet;
 
-use upkeep::{
-    Error, Result,
-    backup::{Backup, write_new},
-};
+use upkeep::{Result, backup::Backup};
 
 use super::node::NodeBackup;
 
@@ -25,24 +17,9 @@ pub fn write(backup: &Backup, name: &str, saved: &NodeBackup) -> Result<()> {
     backup.prepare()?;
     let files = [("state.gz", &saved.state), ("files.tar.gz", &saved.files)];
     for (ending, content) in files.into_iter().filter(|(_, content)| !content.is_empty()) {
-        let path = backup.folder().join(format!("{name}.{ending}"));
-        write_private(&path, content)
-            .map_err(|error| Error::failed(format!("cannot write {}", path.display())).caused_by(error))?;
+        backup.save_file(&format!("{name}.{ending}"), content)?;
     }
     Ok(())
-}
-
-/// Waits until the file is on the disk.
-fn write_private(path: &Path, content: &[u8]) -> io::Result<()> {
-    // Creates it so that only its owner can read it.
-    write_new(path, "")?;
-    let mut file = OpenOptions::new().write(true).open(path)?;
-    let written = file.write_all(content).and_then(|()| file.sync_all());
-    if written.is_err() {
-        // A partial backup would look complete.
-        drop(fs::remove_file(path));
-    }
-    written
 }
 
 /// A beginning of file names for each node, each a different one. The names of nodes can come from anywhere.
@@ -80,20 +57,5 @@ mod tests {
         let names = names(nodes);
         assert_eq!(names[..7], ["cp1", "a_b", "a_b-2", "CP1-2", "_.._etc", "node", "x"]);
         assert_eq!(names[7].len(), LONGEST);
-    }
-
-    #[test]
-    fn a_file_is_private_and_replaces_no_other() {
-        let folder = tempfile::tempdir().unwrap();
-        let path = folder.path().join("cp1.state.gz");
-        write_private(&path, b"\x1f\x8b\0").unwrap();
-        assert_eq!(fs::read(&path).unwrap(), b"\x1f\x8b\0");
-        #[cfg(unix)]
-        {
-            use std::os::unix::fs::PermissionsExt as _;
-            assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
-        }
-        assert!(write_private(&path, b"x").is_err());
-        assert_eq!(fs::read(&path).unwrap().len(), 3);
     }
 }

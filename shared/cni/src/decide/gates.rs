@@ -110,7 +110,7 @@ pub fn refusals<'a>(context: &Context<'a>, node: &str, target: &Target<'a>, mode
         users::configuration(context, target, &own),
         users::cluster(context),
         unread_programs(local, target, &own),
-        services(local, target, &own, &others).filter(|_| !context.cluster.is_absent),
+        services(local, target, &own, &others).filter(|_| !context.cluster.is_absent && mode != Mode::Reset),
         read_only(local, node),
         pods(context, node, target, mode, &own),
     ];
@@ -290,7 +290,7 @@ fn pods(context: &Context<'_>, node: &str, target: &Target<'_>, mode: Mode, own:
             ),
             "delete these pods first: the new ones use the next CNI",
         )),
-        Mode::Rescue | Mode::Uninstall
+        Mode::Rescue | Mode::Uninstall | Mode::Reset
             if attached.iter().any(|one| one.needs_shim) && !has_plugin(local, "loopback") =>
         {
             let folders = list(&local.runtime.plugin_folders, SHOWN);

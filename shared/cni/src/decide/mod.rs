@@ -10,6 +10,7 @@ pub mod list;
 pub mod objects;
 pub mod plan;
 pub mod removal;
+pub mod reset;
 pub mod target;
 pub mod uninstall;
 pub mod unread;

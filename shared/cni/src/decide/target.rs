@@ -25,6 +25,8 @@ pub enum Mode {
     Rescue,
     /// A CNI that is installed: first its pods leave and its agent is deleted, then as [`Self::Rescue`].
     Uninstall,
+    /// The whole pod network of a machine that has left its cluster. Programs stay: a join needs them.
+    Reset,
 }
 
 impl Mode {
@@ -34,6 +36,7 @@ impl Mode {
             Self::NodesOnly => "nodes-only",
             Self::Rescue => "rescue",
             Self::Uninstall => "uninstall",
+            Self::Reset => "reset",
         }
     }
 }

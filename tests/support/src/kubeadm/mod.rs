@@ -6,6 +6,7 @@
 //! program that started it, even if that is killed.
 
 mod host;
+mod operator;
 mod users;
 
 use std::io::{BufRead as _, BufReader};

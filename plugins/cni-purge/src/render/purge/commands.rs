@@ -42,6 +42,7 @@ pub fn command(tool: Tool) -> &'static str {
         Tool::Conntrack => "conntrack -D, with each line",
         Tool::Unmount => "umount, with each line",
         Tool::Delete => "rm -rf --one-file-system, with each line",
+        Tool::Ipvsadm => "ipvsadm, with each line",
         Tool::Bpftool => "bpftool, with each line",
         Tool::Rename => "mv -n, with each pair of lines",
         Tool::Write => "writes a file: the first line is its path",

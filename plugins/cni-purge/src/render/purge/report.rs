@@ -110,7 +110,7 @@ fn without_pods(ui: &Ui, preview: &Preview) {
     ));
     ui.hint(match preview.mode {
         Mode::NodesOnly => "to remove it, re-run with --rescue instead of --nodes-only",
-        Mode::Rescue | Mode::Uninstall => "to remove it, re-run without --node",
+        Mode::Rescue | Mode::Uninstall | Mode::Reset => "to remove it, re-run without --node",
     });
 }
 

@@ -69,6 +69,7 @@ impl Connected for Machine {
             surge.tries = 0;
         }
         let stays = surge.left && state.ending.is_none();
+        let is_undone = stopped && machine.has_worked() && !surge.left && state.ending.is_none();
         // Before the scale-down, pods leave by themselves: this run did not evict them.
         let moved = machine.last.is_some_and(|record| record.stage == Stage::ScaleDown);
         let mut living = Vec::new();
@@ -79,9 +80,9 @@ impl Connected for Machine {
             if machine.living.contains(&key.uid) {
                 living.push(key.clone());
                 entry.verb = None;
-                // The garbage collector takes a moment.
+                // The garbage collector takes a moment, and a budget can still count the pods that an undo has deleted.
                 let until = state.now.saturating_add(COLLECTED);
-                entry.progress = if gone {
+                entry.progress = if gone || is_undone {
                     Progress::Waiting { until }
                 } else {
                     Progress::Planned

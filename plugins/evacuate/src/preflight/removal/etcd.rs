@@ -12,7 +12,7 @@ const MEMBER_NAMES: [&str; 2] = ["etcd.k3s.cattle.io/node-name", "etcd.rke2.catt
 /// Tenants can create pods in other namespaces.
 const NAMESPACES: [&str; 2] = ["kube-system", "openshift-etcd"];
 
-fn has_role(node: &Node) -> bool {
+pub fn has_role(node: &Node) -> bool {
     node.labels.get(ROLE).is_some_and(|value| value != "false")
         || MEMBER_NAMES.iter().any(|key| node.annotations.contains_key(*key))
 }
@@ -57,8 +57,8 @@ pub fn member(facts: &Facts, node: &Node) -> Option<Finding> {
         format!("node/{name} runs an etcd member, which would still count towards quorum after the node is deleted");
     let hint = match has_label(pod, "tier", "control-plane") {
         true => format!(
-            "if another control plane node is Ready, run '{evacuate}', then 'kubeadm reset' on the machine, then \
-             '{delete}'; without another one, the reset destroys the cluster"
+            "to remove its member too, and reset its machine by SSH, run '{}'",
+            command("kubectl evacuate", [name, "--reset"])
         ),
         false => format!("{check}, then remove the node with the tools of your distribution"),
     };

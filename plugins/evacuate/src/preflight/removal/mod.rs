@@ -1,6 +1,6 @@
 //! `--delete`: what would be lost or left behind if the Node object is deleted.
 
-mod etcd;
+pub mod etcd;
 #[cfg(test)]
 mod tests;
 
@@ -44,7 +44,7 @@ fn finalizers(node: &Node) -> Option<Finding> {
     (!node.finalizers.is_empty()).then(|| finding.hint("its deletion cannot be undone"))
 }
 
-fn is_control_plane(node: &Node) -> bool {
+pub fn is_control_plane(node: &Node) -> bool {
     CONTROL_PLANE.iter().any(|label| node.labels.contains_key(*label))
 }
 

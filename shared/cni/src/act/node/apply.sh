@@ -128,7 +128,7 @@ run() {
 	nft) $limit nft -f - ;;
 	ipset) ipsets ;;
 	ip[46]) ips "-${tool#ip}" ;;
-	bpftool) each bpftool ;;
+	bpftool | ipvsadm) each "$tool" ;;
 	mv) $limit xargs -0 -n 2 mv -n -- ;;
 	tc) $limit tc -force -batch - ;;
 	conntrack) forget ;;

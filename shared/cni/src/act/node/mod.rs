@@ -256,6 +256,7 @@ fn name(tool: Tool) -> &'static str {
         Tool::Unmount => "umount",
         Tool::Delete => "rm",
         Tool::Bpftool => "bpftool",
+        Tool::Ipvsadm => "ipvsadm",
         Tool::Rename => "mv",
         Tool::Write => "write",
         Tool::Load => "load",

@@ -56,6 +56,8 @@ pub enum Tool {
     Delete,
     /// `bpftool` with each line.
     Bpftool,
+    /// `ipvsadm` with each line.
+    Ipvsadm,
     /// `mv -n` of pairs of paths, each followed by a zero byte.
     Rename,
     /// Writes a file. The first line is its path, the rest its content.

@@ -96,6 +96,9 @@ impl Removal<'_> {
         owned
             .claims
             .retain(|claim| target.has(&claim.cni) || claim.cni == *whole);
+        owned
+            .claims
+            .retain(|claim| self.mode != Mode::Reset || !super::reset::stays(local, &claim.item));
         owned.doubts.retain(|doubt| target.has(&doubt.cni));
         let mut claims: Vec<&Claim> = owned.claims.iter().collect();
 
@@ -103,7 +106,7 @@ impl Removal<'_> {
         let attached = sandboxes::attached(&context, target, &claims).unwrap_or_default();
         let first = match self.mode {
             Mode::NodesOnly => Vec::new(),
-            Mode::Rescue | Mode::Uninstall => sandboxes::plan(local, &attached, &claims),
+            Mode::Rescue | Mode::Uninstall | Mode::Reset => sandboxes::plan(local, &attached, &claims),
         };
         let plan = plan::plan(&context, &claims);
 

@@ -216,6 +216,16 @@ impl Preview {
         counts.sum()
     }
 
+    /// The namespaces of these pods.
+    pub fn namespaces(&self) -> BTreeSet<String> {
+        let pods = self
+            .nodes
+            .iter()
+            .flat_map(|plan| plan.pods.values())
+            .chain(self.uninstall.iter().flat_map(|first| &first.pods));
+        pods.filter_map(|pod| Some(pod.split_once('/')?.0.to_owned())).collect()
+    }
+
     /// How many of them still run.
     pub fn running(&self) -> usize {
         self.nodes.iter().map(|plan| plan.running).sum()

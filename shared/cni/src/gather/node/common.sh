@@ -1,4 +1,4 @@
-# Begins all scripts of cni-purge.
+# Begins all scripts of cni-purge and evacuate.
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin:/var/lib/rancher/rke2/bin
 PATH=$PATH:/var/lib/rancher/k3s/data/current/bin:/var/lib/rancher/k3s/data/current/bin/aux
 
@@ -46,7 +46,7 @@ cri() {
 	{
 		status=$(printf "\\0\\0\\0\\0$request" "$@" | curl -q -sS --max-time 50 --http2-prior-knowledge --noproxy '*' \
 			--unix-socket "$socket" -H content-type:application/grpc -H te:trailers --data-binary @- -D /dev/fd/4 \
-			"http://localhost/runtime.v1.RuntimeService/$method" 4>&1 >&5)
+			"http://localhost/runtime.v1.${service:-Runtime}Service/$method" 4>&1 >&5)
 	} 5>&1
 	case $status in *'grpc-status: 0'*) return ;; esac
 	printf '%s\n' "${status##*grpc-message: }" >&2

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use upkeep::ssh::{Host, Script};
 
-pub use self::parse::write_rules;
+pub use self::parse::{cri::decode as cri_answer, write_rules};
 use crate::facts::Machine;
 
 /// Prints the state of the network, the container runtime and the files of a node. It changes nothing.

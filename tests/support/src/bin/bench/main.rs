@@ -20,6 +20,7 @@ mod database;
 mod etcd;
 mod floor;
 mod hosts;
+mod reboot;
 mod residue;
 mod round;
 mod stuck;
@@ -39,7 +40,7 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 6] = ["cni", "defrag", "snapshot", "etcd", "hosts", "stuck"];
+const SEPARATE: [&str; 7] = ["reboot", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck"];
 
 fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
@@ -82,6 +83,10 @@ fn main() {
     }
     if wanted("cni") {
         cni::cni(&cni_purge, before(&cni_purge).as_deref());
+        println!();
+    }
+    if wanted("reboot") {
+        reboot::reboot(&evacuate);
         println!();
     }
     if wanted("stuck") {

@@ -108,8 +108,11 @@ pub fn status(sandboxes: &mut [Sandbox], text: &str) {
     }
 }
 
-/// A failed call prints nothing, which must not look like an empty list.
-fn decode<T: Message + Default>(text: &str) -> Result<T, String> {
+/// Reads an answer of the function `cri` of `common.sh`. A failed call prints nothing, which must not look like an empty list.
+///
+/// # Errors
+/// The answer is incomplete.
+pub fn decode<T: Message + Default>(text: &str) -> Result<T, String> {
     let bytes = STANDARD
         .decode(text.replace('\n', ""))
         .map_err(|error| error.to_string())?;

@@ -1,7 +1,7 @@
 //! Turns the output of `gather.sh` into facts.
 
 mod cni;
-mod cri;
+pub mod cri;
 mod crictl;
 mod hidden;
 mod ip;

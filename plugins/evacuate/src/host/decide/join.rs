@@ -1,0 +1,212 @@
+//! `--rejoin`: what breaks `kubeadm join`, and what it needs.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+use upkeep::{Result, ui::rerun};
+
+use super::{Case, Next, Skip, Step, chosen, skipped};
+use crate::{
+    facts::Ready,
+    host::facts::{Machine, Saved, Stage},
+};
+
+/// What all control plane nodes have in common.
+const SHARED: [&str; 4] = ["pki/ca", "pki/sa", "pki/front-proxy-ca", "pki/etcd/ca"];
+const ETCD_CLIENT: &str = "pki/apiserver-etcd-client";
+/// What a join creates from them.
+const CREATED: [&str; 11] = [
+    "pki/apiserver",
+    "pki/apiserver-kubelet-client",
+    ETCD_CLIENT,
+    "pki/front-proxy-client",
+    "pki/etcd/server",
+    "pki/etcd/peer",
+    "pki/etcd/healthcheck-client",
+    "manifests/etcd",
+    "manifests/kube-apiserver",
+    "manifests/kube-controller-manager",
+    "manifests/kube-scheduler",
+];
+/// kubeadm sets these flags of the kubelet itself.
+const OWN_FLAGS: [&str; 6] = [
+    "container-runtime",
+    "container-runtime-endpoint",
+    "network-plugin",
+    "hostname-override",
+    "pod-infra-container-image",
+    "register-with-taints",
+];
+
+fn stem(file: &str) -> &str {
+    file.split('.').next().unwrap_or_default()
+}
+
+/// The files that a new control plane node gets from another one.
+pub fn shared_files(donor: &Machine, has_own_etcd: bool) -> Vec<&str> {
+    donor
+        .files
+        .iter()
+        .map(String::as_str)
+        .filter(|file| SHARED.contains(&stem(file)) || (!has_own_etcd && stem(file) == ETCD_CLIENT))
+        .collect()
+}
+
+/// What a reset deletes and a join does not create: kube-vip, an encryption configuration.
+pub fn extra_files(machine: &Machine) -> Vec<String> {
+    machine
+        .files
+        .iter()
+        .filter(|file| file.contains('/') && !SHARED.contains(&stem(file)) && !CREATED.contains(&stem(file)))
+        .cloned()
+        .collect()
+}
+
+impl Case<'_> {
+    /// What is left if the machine needs no join.
+    pub(super) fn joined(&self, machine: &Machine) -> Option<Next> {
+        let (scene, node) = (self.scene, self.scene.node.as_ref().filter(|_| machine.is_joined())?);
+        let is_member = scene.etcd.is_none() || scene.member(self.options).is_some_and(|member| member.works);
+        match machine.stage {
+            Stage::Joined => Some(Next {
+                steps: chosen([
+                    (Step::AwaitJoin, true),
+                    (Step::Uncordon, scene.has_own_cordon(self.options)),
+                    (Step::Finish, true),
+                ]),
+                ..Next::default()
+            }),
+            Stage::Untouched
+                if node.ready == Ready::True
+                    && machine.runs_kubelet()
+                    && is_member
+                    && !scene.has_own_cordon(self.options) =>
+            {
+                Some(skipped(Skip::AlreadyDone))
+            }
+            _ => None,
+        }
+    }
+
+    pub(super) fn check_join(&self, machine: &Machine, next: &mut Next) -> Result<()> {
+        let (scene, is_control_plane) = (self.scene, self.scene.is_control_plane(self.options));
+        if let Some(program) = machine.port_user.as_ref().filter(|program| *program != "kubelet") {
+            return Err(self
+                .refusal(format!("{program} uses port 10250, which the kubelet needs"))
+                .hint("stop that program"));
+        }
+        if !is_control_plane && !machine.api_server_flags.is_empty() {
+            return Err(self
+                .refusal("only its own files say that it was a control plane node")
+                .hint(format!(
+                    "to give it the keys of the cluster: '{}'",
+                    rerun(["--control-plane"])
+                ))
+                .hint("to join it as a worker, first run --reset"));
+        }
+        if is_control_plane && !self.kubeadm.has_shared_endpoint {
+            return Err(self
+                .refusal("the cluster has no controlPlaneEndpoint")
+                .hint("add it to the ConfigMap kube-system/kubeadm-config"));
+        }
+        if self.kubeadm.server.is_empty() || self.kubeadm.ca.is_empty() {
+            return Err(self
+                .refusal("the ConfigMap kube-public/cluster-info lacks the server or the CA")
+                .hint("create it with the phase bootstrap-token of kubeadm init"));
+        }
+        if machine.is_swapping && !machine.allows_swap && self.kubeadm.forbids_swap {
+            self.check(
+                next,
+                "Swap",
+                "its kubelet would not start, because swap is on".to_owned(),
+                "turn swap off there",
+            )?;
+        }
+        let files = ["kubelet.conf", "pki/ca.crt"]
+            .into_iter()
+            .filter(|file| machine.files.contains(*file));
+        let mut obstacles: Vec<String> = files.map(|file| format!("{file} exists")).collect();
+        obstacles.extend(machine.port_user.as_ref().map(|_| "port 10250 is in use".to_owned()));
+        obstacles.extend(
+            machine
+                .bridge
+                .as_ref()
+                .map(|address| format!("cni0 has the old address {address}")),
+        );
+        obstacles.extend(
+            scene
+                .member(self.options)
+                .map(|member| format!("etcd still has the member {}", member.name)),
+        );
+        if !obstacles.is_empty() {
+            next.warnings
+                .push(format!("the steps remove what breaks a join: {}", obstacles.join("; ")));
+        }
+        if scene.node.is_none() && scene.saved.as_ref().is_none_or(|saved| saved.labels.is_empty()) {
+            next.warnings
+                .push("its labels and taints are unknown: this machine has no backup of the Node".to_owned());
+        }
+        if is_control_plane {
+            next.warnings.push(
+                "kubeadm writes its manifests from kubeadm-config, without changes that were made by hand".to_owned(),
+            );
+        }
+        Ok(())
+    }
+
+    /// The file `discovery` is beside it.
+    pub fn join_configuration(&self, machine: &Machine, saved: &Saved, token: &str) -> Value {
+        let minor = machine.kubeadm.unwrap_or_default();
+        let mut flags: BTreeMap<String, String> = saved.kubelet_flags.clone();
+        flags.retain(|name, _| !OWN_FLAGS.contains(&name.as_str()));
+        let (version, flags) = match minor {
+            31.. => (
+                4,
+                flags
+                    .iter()
+                    .map(|(name, value)| json!({"name": name, "value": value}))
+                    .collect(),
+            ),
+            22.. => (3, json!(flags)),
+            _ => (2, json!(flags)),
+        };
+        // These folders can have restored files, or lost+found.
+        let mut ignored = vec!["DirAvailable--etc-kubernetes-manifests", "DirAvailable--var-lib-etcd"];
+        ignored.extend(self.options.ignored.iter().map(String::as_str));
+        if ignored.contains(&"all") {
+            ignored = vec!["all"];
+        }
+        // Old releases recognise Docker by exactly this text.
+        let socket = if machine.socket.ends_with("dockershim.sock") {
+            "/var/run/dockershim.sock".to_owned()
+        } else {
+            format!("unix://{}", machine.socket)
+        };
+        let mut node = json!({"name": self.scene.name, "criSocket": socket, "kubeletExtraArgs": flags, "ignorePreflightErrors": ignored});
+        if minor >= 22 {
+            // kubeadm would also pull images that the node never runs. The kubelet pulls those that it lacks.
+            node["imagePullPolicy"] = json!("Never");
+        }
+        if !saved.labels.is_empty() {
+            // The Node has its own already, perhaps without that of the control plane.
+            node["taints"] = json!([]);
+        }
+        let mut configuration =
+            json!({"apiVersion": format!("kubeadm.k8s.io/v1beta{version}"), "kind": "JoinConfiguration"});
+        configuration["nodeRegistration"] = node;
+        configuration["discovery"] = json!({"file": {"kubeConfigPath": "discovery"}, "tlsBootstrapToken": token});
+        if saved.is_control_plane {
+            let address = saved
+                .api_server_flags
+                .get("advertise-address")
+                .filter(|address| machine.addresses.contains(address));
+            let port = saved
+                .api_server_flags
+                .get("secure-port")
+                .and_then(|port| port.parse::<u16>().ok());
+            configuration["controlPlane"] =
+                json!({"localAPIEndpoint": {"advertiseAddress": address, "bindPort": port}});
+        }
+        configuration
+    }
+}

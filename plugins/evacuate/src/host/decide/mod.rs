@@ -1,0 +1,185 @@
+//! The steps that remain for a node, from its current state. Pure.
+//!
+//! They are decided again before each step that can do harm. So a second run continues, and each check is fresh.
+
+mod identity;
+pub mod images;
+pub mod join;
+mod quorum;
+pub mod reboot;
+mod reset;
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests;
+
+use upkeep::{
+    Error, Result,
+    ui::{command, rerun},
+};
+
+use super::facts::{Kubeadm, Machine, Scene};
+use crate::{facts::Ready, rules::host::HostOptions};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Step {
+    Save,
+    Snapshot,
+    Drain,
+    BeforeReboot,
+    MoveLeader,
+    Reboot,
+    Shutdown,
+    AwaitBoot,
+    AwaitOff,
+    RemoveMember,
+    Reset,
+    CleanNetwork,
+    Join,
+    AwaitJoin,
+    Uncordon,
+    Finish,
+    DeleteNode,
+    PruneImages,
+}
+
+impl Step {
+    /// Whether the node is read again directly before.
+    pub fn is_checked(self) -> bool {
+        matches!(
+            self,
+            Self::Save | Self::Drain | Self::BeforeReboot | Self::MoveLeader | Self::CleanNetwork
+        ) || self.needs_consent()
+    }
+
+    /// Whether the preview must have shown it.
+    pub fn needs_consent(self) -> bool {
+        matches!(
+            self,
+            Self::Reboot | Self::Shutdown | Self::RemoveMember | Self::Reset | Self::Join
+        )
+    }
+
+    /// Whether it can run while the evacuation has the lock of the node.
+    pub fn is_within_drain(self) -> bool {
+        !matches!(self, Self::Uncordon | Self::Finish | Self::DeleteNode)
+    }
+}
+
+/// Why a node has no steps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Skip {
+    AlreadyDone,
+    NotNeeded,
+    Unknown,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct Next {
+    pub steps: Vec<Step>,
+    pub skip: Option<Skip>,
+    pub warnings: Vec<String>,
+}
+
+/// All that decides about one node.
+pub struct Case<'a> {
+    pub scene: &'a Scene,
+    pub options: &'a HostOptions,
+    pub kubeadm: &'a Kubeadm,
+    /// The steps of this run.
+    pub done: &'a [Step],
+    /// For a preview: the nodes that this run finishes first.
+    pub earlier: &'a [String],
+}
+
+impl Case<'_> {
+    /// # Errors
+    /// A refusal, or the machine could not be read.
+    pub fn next(&self) -> Result<Next> {
+        let mut next = if self.options.operation.resets() {
+            self.reset()?
+        } else {
+            self.reboot()?
+        };
+        next.steps.retain(|step| !self.done.contains(step));
+        Ok(next)
+    }
+
+    fn refusal(&self, why: impl std::fmt::Display) -> Error {
+        Error::refused(format!(
+            "refused --{} for node/{}: {why}",
+            self.options.operation.name(),
+            self.scene.name
+        ))
+    }
+
+    /// A refusal that `--ignore-preflight-errors` makes a warning.
+    fn check(&self, next: &mut Next, name: &str, why: String, hint: &str) -> Result<()> {
+        if self.options.ignores(name) {
+            next.warnings.push(why);
+            return Ok(());
+        }
+        let names: Vec<&str> = self.options.ignored.iter().map(String::as_str).chain([name]).collect();
+        let flag = format!("--ignore-preflight-errors={}", names.join(","));
+        Err(self
+            .refusal(why)
+            .hint(hint)
+            .hint(format!("to continue anyway: '{}'", rerun([flag.as_str()]))))
+    }
+
+    /// A command of a plugin that reaches nodes as this run does.
+    fn command(&self, program: &str, words: &[&str]) -> String {
+        let flags = self.options.ssh.flags(|_| true);
+        command(program, words.iter().copied().chain(flags.iter().map(String::as_str)))
+    }
+
+    /// The machine, if this program can stop its services.
+    fn managed_machine(&self) -> Result<&Machine> {
+        let machine = self.identified()?;
+        if machine.is_local && self.options.operation.cuts_power() {
+            return Err(self
+                .refusal("this command runs on its machine")
+                .hint("run it on another machine"));
+        }
+        match machine.state.is_empty() {
+            true => Err(self
+                .refusal("its machine has no systemd")
+                .hint("empty it without this flag, and do the rest by hand")),
+            false => Ok(machine),
+        }
+    }
+}
+
+impl Scene {
+    pub fn read_machine(&self) -> Option<&Machine> {
+        self.machine.as_ref()?.as_ref().ok()
+    }
+
+    pub fn has_own_cordon(&self, options: &HostOptions) -> bool {
+        self.node
+            .as_ref()
+            .is_some_and(|node| node.is_cordoned && node.reason.as_ref() == Some(&options.reason))
+    }
+
+    /// Its machine answers, but no kubelet confirms the end of pods. They end with the reboot or the reset.
+    pub fn has_silent_kubelet(&self) -> bool {
+        self.read_machine().is_some_and(|machine| {
+            !machine.runs_kubelet() || self.node.as_ref().is_some_and(|node| node.ready == Ready::Unknown)
+        })
+    }
+}
+
+fn chosen<const N: usize>(steps: [(Step, bool); N]) -> Vec<Step> {
+    steps
+        .into_iter()
+        .filter_map(|(step, is_needed)| is_needed.then_some(step))
+        .collect()
+}
+
+fn skipped(skip: Skip) -> Next {
+    Next {
+        skip: Some(skip),
+        ..Next::default()
+    }
+}

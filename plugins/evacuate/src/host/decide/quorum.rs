@@ -1,0 +1,125 @@
+//! Whether the control plane and etcd work without a node.
+
+use upkeep::Result;
+
+use super::{Case, Next};
+use crate::{
+    facts::Ready,
+    host::facts::{Member, Node},
+    rules::host::Operation,
+};
+
+impl Case<'_> {
+    /// Whether another node runs when this one goes down, if the run or a cordon decides that. Ready stays true for a while
+    /// during a reboot, so a cordon counts as one.
+    fn is_up(&self, other: &Node) -> Option<bool> {
+        match self.earlier.contains(&other.name) {
+            true => Some(matches!(self.options.operation, Operation::Reboot | Operation::Rejoin)),
+            false => other.is_cordoned.then_some(false),
+        }
+    }
+
+    pub(super) fn check_control_plane(&self, next: &mut Next) -> Result<()> {
+        if !self.scene.is_control_plane(self.options) {
+            return Ok(());
+        }
+        let others: Vec<&Node> = self
+            .scene
+            .others
+            .iter()
+            .filter(|other| other.is_control_plane)
+            .collect();
+        if others.is_empty() && self.options.operation == Operation::Reboot {
+            next.warnings
+                .push("it is the only control plane node: the API server is down until it returns".to_owned());
+        } else if !others
+            .iter()
+            .any(|other| self.is_up(other).unwrap_or(other.ready == Ready::True))
+        {
+            return Err(self
+                .refusal("it is the last control plane node that is Ready and not cordoned")
+                .hint("first add, repair or uncordon another one"));
+        }
+        Ok(())
+    }
+
+    pub(super) fn check_quorum(&self, next: &mut Next) -> Result<()> {
+        let Some(etcd) = &self.scene.etcd else { return Ok(()) };
+        let operation = self.options.operation;
+        let status = format!(
+            "for the state of etcd, run '{}'",
+            self.command("kubectl etcd-status", &["--ssh"])
+        );
+        if let Some(doubt) = &etcd.doubt {
+            return Err(self
+                .refusal("cannot prove that etcd has a quorum")
+                .caused_by(doubt)
+                .hint(status));
+        }
+        let own = match self.scene.member(self.options) {
+            Some(own) if own.votes => own,
+            None if self
+                .scene
+                .read_machine()
+                .is_some_and(|machine| machine.has_etcd_service) =>
+            {
+                return self.check(
+                    next,
+                    "Services",
+                    "it runs a member of another etcd, whose quorum is unknown".to_owned(),
+                    "check that etcd yourself",
+                );
+            }
+            _ => return Ok(()),
+        };
+        let node_of = |member: &Member| {
+            self.scene
+                .others
+                .iter()
+                .find(|node| member.is_on(&node.name, &node.addresses))
+        };
+        let is_removed = |member: &Member| {
+            operation == Operation::Reset && node_of(member).is_some_and(|node| self.earlier.contains(&node.name))
+        };
+        let others = etcd
+            .members
+            .iter()
+            .filter(|member| member.votes && member.id != own.id && !is_removed(member));
+        let (up, down): (Vec<&Member>, Vec<&Member>) = others.partition(|member| {
+            node_of(member)
+                .and_then(|node| self.is_up(node))
+                .unwrap_or(member.works)
+        });
+        let voters = up.len() + down.len() + usize::from(operation.cuts_power());
+        let need = voters / 2 + 1;
+        if up.len() < need && down.is_empty() && operation == Operation::Reboot {
+            next.warnings
+                .push("etcd has fewer than three voters: it has no quorum until this node returns".to_owned());
+        } else if up.len() < need {
+            let error = self.refusal(format!(
+                "etcd would lose its quorum: {} of {voters} voters left, {need} needed",
+                up.len()
+            ));
+            let cause = |member: &&Member| {
+                format!(
+                    "{} {}",
+                    member.name,
+                    if member.works {
+                        "counts as down: its node is cordoned, or part of this run"
+                    } else {
+                        "does not work"
+                    }
+                )
+            };
+            return Err(down
+                .iter()
+                .map(cause)
+                .fold(error, upkeep::Error::caused_by)
+                .hint(status));
+        } else if up.len() == need && matches!(operation, Operation::Shutdown | Operation::Reset) {
+            next.warnings
+                .push("without it, the next failure of an etcd member stops all writes".to_owned());
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,158 @@
+//! `--reboot` and `--shutdown`.
+
+use upkeep::{Result, ssh::HostError, ui::list};
+
+use super::{Case, Next, Skip, Step, chosen, skipped};
+use crate::{
+    facts::Ready,
+    host::facts::{Machine, Mount, Node, Reboot, Resident},
+    rules::host::Operation,
+};
+
+impl Case<'_> {
+    pub(super) fn reboot(&self) -> Result<Next> {
+        let (scene, options) = (self.scene, self.options);
+        let is_reboot = options.operation == Operation::Reboot;
+        if scene.node.is_none() {
+            return Err(self.refusal("its Node was deleted"));
+        }
+        if let Some(next) = scene.reboot.as_ref().and_then(|record| self.continued(record)) {
+            return Ok(next);
+        }
+        self.check_distribution()?;
+        let machine = self.managed_machine()?;
+        match machine.needs_reboot {
+            _ if !options.if_needed || scene.has_own_cordon(options) || !self.done.is_empty() => {}
+            Some(true) => {}
+            Some(false) => return Ok(skipped(Skip::NotNeeded)),
+            None => return Ok(skipped(Skip::Unknown)),
+        }
+        let mut next = Next::default();
+        self.check_return(machine, &mut next)?;
+        self.check_network_mounts(machine, &mut next)?;
+        self.check_control_plane(&mut next)?;
+        self.check_quorum(&mut next)?;
+        let voters = scene
+            .etcd
+            .iter()
+            .flat_map(|etcd| &etcd.members)
+            .filter(|member| member.votes);
+        next.steps = chosen([
+            (Step::Drain, true),
+            (Step::BeforeReboot, options.before_reboot.is_some()),
+            (
+                Step::MoveLeader,
+                scene.member(options).is_some_and(|member| member.is_leader) && voters.count() > 1,
+            ),
+            (Step::Reboot, is_reboot),
+            (Step::AwaitBoot, is_reboot),
+            (Step::Uncordon, is_reboot),
+            (Step::Shutdown, !is_reboot),
+            (Step::AwaitOff, !is_reboot),
+        ]);
+        Ok(next)
+    }
+
+    /// What is left after the request of an earlier run. Nothing if that request had no effect.
+    fn continued(&self, record: &Reboot) -> Option<Next> {
+        let (scene, node) = (self.scene, self.scene.node.as_ref()?);
+        let is_down = node.is_cordoned
+            && scene
+                .machine
+                .as_ref()?
+                .as_ref()
+                .map_or_else(is_off, |machine| machine.state == "stopping");
+        let has_booted = *scene.read_machine().map_or(&node.boot_id, |machine| &machine.boot_id) != record.boot_id;
+        let steps = match self.options.operation {
+            Operation::Shutdown if is_down => chosen([(Step::AwaitOff, !record.is_done)]),
+            Operation::Reboot if is_down || has_booted => chosen([
+                (Step::AwaitBoot, !record.is_done && node.is_cordoned),
+                (Step::Uncordon, scene.has_own_cordon(self.options)),
+            ]),
+            _ => return None,
+        };
+        Some(Next {
+            skip: steps.is_empty().then_some(Skip::AlreadyDone),
+            steps,
+            ..Next::default()
+        })
+    }
+
+    fn check_return(&self, machine: &Machine, next: &mut Next) -> Result<()> {
+        let kubelet = machine.units.iter().find(|unit| unit.is_kubelet && unit.starts_at_boot);
+        let is_needed = |name: &str| machine.socket.contains(name);
+        let disabled = machine
+            .units
+            .iter()
+            .find(|unit| unit.is_active && !unit.starts_at_boot && (unit.is_kubelet || is_needed(&unit.name)));
+        if let Some(name) = disabled
+            .map(|unit| unit.name.as_str())
+            .or(kubelet.is_none().then_some("kubelet"))
+        {
+            self.check(
+                next,
+                "Services",
+                format!("{name} would not start at boot"),
+                &format!("on the node, as root: 'systemctl enable {name}'"),
+            )?;
+        }
+        // The distributions allow swap.
+        if !machine.swap.is_empty() && !machine.allows_swap && kubelet.is_some_and(|unit| unit.name == "kubelet") {
+            let why = format!(
+                "its kubelet would not start, because swap is turned on at boot: {}",
+                list(&machine.swap, 3)
+            );
+            self.check(next, "Swap", why, "on the node, as root: 'systemctl mask swap.target'")?;
+        }
+        Ok(())
+    }
+
+    /// The server of a volume can be a pod, and the pod network stops before the unmount.
+    fn check_network_mounts(&self, machine: &Machine, next: &mut Next) -> Result<()> {
+        let is_volume = |mount: &Mount| machine.volumes().any(|volume| volume.path == mount.path);
+        for mount in machine.mounts.iter().filter(|mount| mount.is_network) {
+            let path = &mount.path;
+            if mount.hangs || (is_volume(mount) && self.done.contains(&Step::Drain)) {
+                let state = if mount.hangs {
+                    "does not respond"
+                } else {
+                    "is left after the drain"
+                };
+                self.check(
+                    next,
+                    "Mounts",
+                    format!("its shutdown can hang: the network mount {path} {state}"),
+                    "stop what uses it, and unmount it",
+                )?;
+            } else if !path.starts_with(&machine.kubelet_folder) {
+                next.warnings
+                    .push(format!("the network mount {path} can delay its shutdown and its boot"));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether a machine that is off, or on the way, would give this error.
+pub fn is_off(error: &HostError) -> bool {
+    matches!(
+        error,
+        HostError::Unreachable(_) | HostError::TimedOut(_) | HostError::Lost(_)
+    )
+}
+
+/// What a node still lacks after its reboot. Ready is stale at first, for the node and for its pods.
+pub fn missing(record: &Reboot, node: &Node, pods: &[Resident]) -> Option<String> {
+    if node.boot_id == record.boot_id {
+        return Some("its kubelet has not reported a new boot ID".to_owned());
+    }
+    if node.ready != Ready::True {
+        return Some("it is not Ready".to_owned());
+    }
+    let is_late = |owner: &&String| {
+        let mut own = pods.iter().filter(|pod| pod.owner == **owner).peekable();
+        own.peek().is_some() && !own.any(|pod| pod.is_ready && pod.started >= Some(record.clock))
+    };
+    let late: Vec<&String> = record.awaited.iter().filter(is_late).collect();
+    (!late.is_empty()).then(|| format!("pods are not Ready: {}", list(late, 2)))
+}

@@ -1,0 +1,240 @@
+//! `--reset`, and the reset that begins `--rejoin`.
+
+use std::path::Path;
+
+use upkeep::{
+    Result,
+    ui::{command, list},
+};
+
+use super::{Case, Next, Skip, Step, chosen, skipped};
+use crate::{
+    facts::Ready,
+    host::facts::{Machine, Stage},
+    rules::host::Operation,
+};
+
+impl Case<'_> {
+    pub(super) fn reset(&self) -> Result<Next> {
+        let (scene, options) = (self.scene, self.options);
+        self.check_distribution()?;
+        if !self.kubeadm.exists {
+            return Err(self
+                .refusal("kubeadm has not created this cluster: kube-system/kubeadm-config is missing")
+                .hint("use the tools of your distribution; --delete removes only the Node"));
+        }
+        if options.is_powered_off {
+            return self.reset_dead();
+        }
+        let (machine, joins) = (self.managed_machine()?, options.operation == Operation::Rejoin);
+        let mut next = Next::default();
+        if joins && let Some(next) = self.joined(machine) {
+            return Ok(next);
+        }
+        self.check_machine(machine)?;
+        self.check_volumes(machine)?;
+        self.check_cluster(&mut next)?;
+        if joins {
+            self.check_join(machine, &mut next)?;
+        }
+        let has_traces =
+            !machine.files.is_empty() || machine.has_etcd_data || machine.port_user.as_deref() == Some("kubelet");
+        // kubeadm only warns about its failures.
+        if has_traces && self.done.contains(&Step::Reset) {
+            return Err(self
+                .refusal("kubeadm reset has left files, data of etcd, or a kubelet")
+                .caused_by(list(&machine.files, 5)));
+        }
+        let (has_node, has_member) = (scene.node.is_some(), scene.member(options).is_some());
+        next.steps = chosen([
+            (Step::Save, true),
+            (Step::Snapshot, has_member),
+            (Step::Drain, has_node),
+            (Step::RemoveMember, has_member),
+            (Step::Reset, has_traces),
+            (Step::CleanNetwork, true),
+            (Step::Join, joins),
+            (Step::AwaitJoin, joins),
+            (Step::Uncordon, joins && has_node),
+            (Step::Finish, true),
+            (Step::DeleteNode, !joins && has_node),
+        ]);
+        Ok(next)
+    }
+
+    /// The drain checks that its kubelet has stopped reporting.
+    fn reset_dead(&self) -> Result<Next> {
+        let (member, has_node) = (self.scene.member(self.options), self.scene.node.is_some());
+        if member.is_some_and(|member| member.works)
+            || self
+                .scene
+                .node
+                .as_ref()
+                .is_some_and(|node| node.ready != Ready::Unknown)
+        {
+            return Err(self
+                .refusal("it is not powered off: its kubelet or its etcd member is reporting")
+                .hint("Kubernetes takes a minute to notice a machine that is off; otherwise remove --powered-off"));
+        }
+        let mut next = Next::default();
+        self.check_cluster(&mut next)?;
+        if member.is_none() && !has_node {
+            return match self.scene.saved {
+                Some(_) => Ok(skipped(Skip::AlreadyDone)),
+                None => Err(self
+                    .refusal("the cluster has no Node and no etcd member with this name")
+                    .hint("check the name")),
+            };
+        }
+        next.warnings
+            .push("its machine keeps its keys and data: if it returns, run --reset or --rejoin for it".to_owned());
+        if !self.kubeadm.has_own_etcd && self.scene.is_control_plane(self.options) {
+            next.warnings
+                .push("etcd is external: if the machine had a member, remove it yourself".to_owned());
+        }
+        // A snapshot needs SSH to another node.
+        let has_ssh = self.options.ssh != Default::default();
+        next.steps = chosen([
+            (Step::Save, true),
+            (Step::Snapshot, member.is_some() && has_ssh),
+            (Step::Drain, has_node),
+            (Step::RemoveMember, member.is_some()),
+            (Step::DeleteNode, has_node),
+        ]);
+        Ok(next)
+    }
+
+    pub fn check_distribution(&self) -> Result<()> {
+        let Some(node) = &self.scene.node else { return Ok(()) };
+        let operation = self.options.operation;
+        let (name, script, loss) = match &node.system {
+            system if system.contains("Talos") => {
+                let verb = match operation {
+                    Operation::Rejoin => "reset",
+                    Operation::PruneImages => "image",
+                    _ => operation.name(),
+                };
+                return Err(self
+                    .refusal("it runs Talos, which has no SSH")
+                    .hint(format!("use '{}'", command("talosctl", [verb, "--nodes", &node.ssh]))));
+            }
+            _ if !operation.resets() => return Ok(()),
+            system if system.contains("+k3s") => (
+                "k3s",
+                if node.is_control_plane || node.has_etcd_role {
+                    "k3s-uninstall.sh"
+                } else {
+                    "k3s-agent-uninstall.sh"
+                },
+                "the data of local volumes",
+            ),
+            system if system.contains("+rke2") => {
+                ("RKE2", "rke2-uninstall.sh", "etcd snapshots, /etc/cni and /opt/cni/bin")
+            }
+            _ => return Ok(()),
+        };
+        Err(self
+            .refusal(format!("it runs {name}, not kubeadm"))
+            .hint(format!(
+                "run '{}'; then on the machine, as root: '{script}'",
+                command("kubectl evacuate", [node.name.as_str(), "--delete"])
+            ))
+            .hint(format!(
+                "that script also deletes {loss}, and rewrites all iptables rules"
+            )))
+    }
+
+    fn check_machine(&self, machine: &Machine) -> Result<()> {
+        let has_own_etcd =
+            machine.has_etcd_pod() || machine.files.contains("pki/etcd/peer.crt") || machine.stage != Stage::Untouched;
+        let has_etcd = machine.has_etcd_data || machine.has_etcd_pod();
+        let reports = self
+            .scene
+            .node
+            .as_ref()
+            .is_some_and(|node| node.ready == Ready::True && node.boot_id == machine.boot_id);
+        let (why, hint) = if machine.has_etcd_service || (has_etcd && !(has_own_etcd && self.kubeadm.has_own_etcd)) {
+            (
+                "it has an etcd that kubeadm does not manage",
+                "use the tool that installed it, such as remove-node.yml of Kubespray; or move /var/lib/etcd aside",
+            )
+        } else if !reports && !machine.ca.is_empty() && !shares_certificate(&machine.ca, &self.kubeadm.ca) {
+            (
+                "its machine has the CA of another cluster",
+                "check the context; or first reset it with the kubeconfig of that cluster",
+            )
+        } else if machine.kubeadm.is_none() {
+            ("its machine has no kubeadm", "install kubeadm there")
+        } else if machine.socket.is_empty() {
+            ("its container runtime does not run", "start it there")
+        } else if !machine.has_cri_client {
+            (
+                "its machine has neither crictl nor curl with HTTP/2",
+                "install the package cri-tools there",
+            )
+        } else {
+            return Ok(());
+        };
+        Err(self.refusal(why).hint(hint))
+    }
+
+    fn check_volumes(&self, machine: &Machine) -> Result<()> {
+        let will_drain =
+            self.scene.node.is_some() && !self.done.contains(&Step::Drain) && !self.scene.has_silent_kubelet();
+        let may_leave = |path: &str| will_drain && ["/pods/", "/plugins/"].iter().any(|part| path.contains(part));
+        let data = Path::new(&machine.etcd_folder).join("member");
+        let is_deleted = |path: &str| {
+            Path::new(path).starts_with(&data)
+                || ["/etc/kubernetes/pki/", "/etc/kubernetes/manifests/"]
+                    .iter()
+                    .any(|folder| path.starts_with(folder))
+        };
+        let mut mounts = machine
+            .volumes()
+            .filter(|mount| !may_leave(&mount.path))
+            .chain(machine.mounts.iter().filter(|mount| is_deleted(&mount.path)));
+        match mounts.next() {
+            Some(mount) => Err(self
+                .refusal("a reset could delete the data of a mounted volume")
+                .hint(format!(
+                    "stop what uses it; then on the node, as root: '{}'",
+                    command("umount", [mount.path.as_str()])
+                ))),
+            None => Ok(()),
+        }
+    }
+
+    fn check_cluster(&self, next: &mut Next) -> Result<()> {
+        let scene = self.scene;
+        self.check_control_plane(next)?;
+        // Not all addresses of the machine: a virtual IP moves to another node.
+        let advertised = scene
+            .read_machine()
+            .and_then(|machine| machine.api_server_flags.get("advertise-address"));
+        let own: Vec<&String> = scene
+            .node
+            .iter()
+            .flat_map(|node| &node.addresses)
+            .chain(advertised)
+            .chain([&scene.name])
+            .collect();
+        let clients = self
+            .kubeadm
+            .clients
+            .iter()
+            .filter(|(_, addresses)| addresses.iter().all(|address| own.contains(&address)));
+        let clients: Vec<&String> = clients.map(|(client, _)| client).collect();
+        if !clients.is_empty() {
+            return Err(self
+                .refusal(format!("it is the endpoint of the cluster in {}", list(clients, 5)))
+                .hint("first change that address to a load balancer or another control plane node"));
+        }
+        self.check_quorum(next)
+    }
+}
+
+/// During a rotation, each file can have several.
+fn shares_certificate(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|pem| pem.split_whitespace().collect::<String>());
+    one.split("-----").any(|part| part.len() > 64 && other.contains(part))
+}

@@ -1,0 +1,254 @@
+//! The rules that real clusters cannot show cheaply.
+
+use super::{images::means, reboot::missing, *};
+use crate::{host::facts::*, rules::host::Operation};
+
+fn node(name: &str) -> Node {
+    Node {
+        name: name.to_owned(),
+        machine_id: name.to_owned(),
+        addresses: vec![format!("{name}.example")],
+        ready: Ready::True,
+        is_control_plane: true,
+        ..k8s_openapi::api::core::v1::Node::default().into()
+    }
+}
+
+/// cp0 of so many control plane nodes.
+fn scene(count: usize) -> Scene {
+    let names: Vec<String> = (0..count).map(|number| format!("cp{number}")).collect();
+    let kubelet = Unit {
+        name: "kubelet".to_owned(),
+        is_kubelet: true,
+        is_active: true,
+        starts_at_boot: true,
+    };
+    let machine = Machine {
+        is_root: true,
+        id: "cp0".to_owned(),
+        state: "running".to_owned(),
+        units: vec![kubelet],
+        kubeadm: Some(26),
+        socket: "/run/cri.sock".to_owned(),
+        has_cri_client: true,
+        ..Machine::default()
+    };
+    let member = |name: &String| Member {
+        id: name.clone(),
+        name: name.clone(),
+        hosts: node(name).addresses,
+        votes: true,
+        works: true,
+        ..Member::default()
+    };
+    Scene {
+        name: "cp0".to_owned(),
+        node: Some(node("cp0")),
+        machine: Some(Ok(machine)),
+        others: names[1..].iter().map(|name| node(name)).collect(),
+        etcd: Some(Etcd {
+            members: names.iter().map(member).collect(),
+            doubt: None,
+        }),
+        ..Scene::default()
+    }
+}
+
+fn kubeadm() -> Kubeadm {
+    Kubeadm {
+        exists: true,
+        has_own_etcd: true,
+        has_shared_endpoint: true,
+        forbids_swap: true,
+        server: "server".to_owned(),
+        ca: "ca".to_owned(),
+        clients: Vec::new(),
+    }
+}
+
+fn decide<T>(scene: &Scene, kubeadm: &Kubeadm, operation: Operation, ask: impl FnOnce(Case<'_>) -> T) -> T {
+    ask(Case {
+        scene,
+        options: &HostOptions {
+            operation,
+            ..HostOptions::default()
+        },
+        kubeadm,
+        done: &[],
+        earlier: &[],
+    })
+}
+
+fn machine(scene: &mut Scene) -> &mut Machine {
+    scene.machine.as_mut().unwrap().as_mut().unwrap()
+}
+
+/// All clusters of three to seven members, in which each other one is healthy, failed or cordoned.
+#[test]
+fn a_node_goes_down_exactly_if_the_quorum_holds() {
+    for (count, states) in
+        (3..=7).flat_map(|count| (0..3_usize.pow(count as u32 - 1)).map(move |states| (count, states)))
+    {
+        let (mut scene, mut up) = (scene(count), 0);
+        for other in 1..count {
+            match states / 3_usize.pow(other as u32 - 1) % 3 {
+                0 => up += 1,
+                1 => scene.others[other - 1].is_cordoned = true,
+                _ => scene.etcd.as_mut().unwrap().members[other].works = false,
+            }
+        }
+        for (operation, voters) in [
+            (Operation::Reboot, count),
+            (Operation::Shutdown, count),
+            (Operation::Reset, count - 1),
+        ] {
+            assert_eq!(
+                decide(&scene, &kubeadm(), operation, |case| case.next().is_ok()),
+                up * 2 > voters,
+                "{operation:?} {scene:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_single_control_plane_node_can_only_reboot() {
+    let next = |operation: Operation| decide(&scene(1), &kubeadm(), operation, |case| case.next());
+    assert!(next(Operation::Reboot).unwrap().warnings[0].contains("the API server is down"));
+    assert!(next(Operation::Shutdown).is_err() && next(Operation::Reset).is_err());
+}
+
+#[test]
+fn unfit_machines_and_clusters_are_refused() {
+    type Change = fn(&mut Machine, &mut Kubeadm);
+    let cases: [(Operation, Change, &str); 10] = [
+        (Operation::Reboot, |machine, _| machine.is_root = false, "needs root"),
+        (
+            Operation::Reboot,
+            |machine, _| machine.is_local = true,
+            "runs on its machine",
+        ),
+        (Operation::Reboot, |machine, _| machine.state.clear(), "no systemd"),
+        (Operation::Reset, |machine, _| machine.kubeadm = None, "no kubeadm"),
+        (
+            Operation::Reset,
+            |machine, _| machine.socket.clear(),
+            "runtime does not run",
+        ),
+        (
+            Operation::Reset,
+            |machine, _| machine.has_cri_client = false,
+            "neither crictl",
+        ),
+        (Operation::Rejoin, |machine, _| machine.is_swapping = true, "swap is on"),
+        (
+            Operation::Rejoin,
+            |machine, _| machine.port_user = Some("k3s".to_owned()),
+            "k3s uses port 10250",
+        ),
+        (
+            Operation::Rejoin,
+            |_, kubeadm| kubeadm.has_shared_endpoint = false,
+            "no controlPlaneEndpoint",
+        ),
+        (
+            Operation::Rejoin,
+            |_, kubeadm| kubeadm.ca.clear(),
+            "lacks the server or the CA",
+        ),
+    ];
+    for (operation, change, text) in cases {
+        let (mut scene, mut kubeadm) = (scene(3), kubeadm());
+        change(machine(&mut scene), &mut kubeadm);
+        let error = decide(&scene, &kubeadm, operation, |case| case.next()).unwrap_err();
+        assert!(error.to_string().contains(text), "{error}");
+    }
+}
+
+#[test]
+fn a_worker_gains_nothing_by_its_files_or_addresses() {
+    let mut scene = Scene {
+        name: "w1".to_owned(),
+        node: Some(Node {
+            is_control_plane: false,
+            ..node("cp0")
+        }),
+        ..scene(3)
+    };
+    machine(&mut scene).addresses = node("cp0").addresses;
+    machine(&mut scene)
+        .api_server_flags
+        .insert("secure-port".to_owned(), "6443".to_owned());
+    let next = |operation: Operation| decide(&scene, &kubeadm(), operation, |case| case.next());
+    assert!(!next(Operation::Reset).unwrap().steps.contains(&Step::RemoveMember));
+    assert!(next(Operation::Rejoin).unwrap_err().hints()[0].contains("--control-plane"));
+}
+
+#[test]
+fn ready_from_before_the_reboot_does_not_count() {
+    let record = Reboot {
+        clock: 100,
+        awaited: vec!["proxy".to_owned()],
+        ..Reboot::default()
+    };
+    let pod = |started: i64| {
+        [Resident {
+            owner: "proxy".to_owned(),
+            is_ready: true,
+            started: Some(started),
+        }]
+    };
+    let booted = Node {
+        boot_id: "new".to_owned(),
+        ..node("cp0")
+    };
+    assert!(missing(&record, &node("cp0"), &pod(130)).is_some());
+    assert!(missing(&record, &booted, &pod(50)).is_some());
+    assert_eq!(missing(&record, &booted, &pod(130)), None);
+}
+
+#[test]
+fn old_releases_of_kubeadm_get_their_own_format() {
+    let mut scene = scene(3);
+    let (machine, saved) = (
+        machine(&mut scene).clone(),
+        Saved {
+            kubelet_flags: [("node-ip".to_owned(), "10.0.0.1".to_owned())].into(),
+            ..Saved::default()
+        },
+    );
+    let file = decide(&scene, &kubeadm(), Operation::Rejoin, |case| {
+        case.join_configuration(&machine, &saved, "token")
+    });
+    assert_eq!(file["apiVersion"], "kubeadm.k8s.io/v1beta3");
+    assert_eq!(file["nodeRegistration"]["kubeletExtraArgs"]["node-ip"], "10.0.0.1");
+}
+
+#[test]
+fn images_are_found_by_each_form_of_their_name() {
+    for (reference, name, is_meant) in [
+        ("nginx", "docker.io/library/nginx:latest", true),
+        ("docker.io/library/nginx:1", "nginx:1", true),
+        ("mirror:5000/app", "mirror:5000/app:latest", true),
+        (
+            "docker-pullable://app:1@sha256:ab",
+            "docker.io/library/app@sha256:ab",
+            true,
+        ),
+        ("ab", "sha256:ab", true),
+        ("nginx", "docker.io/library/nginx:1", false),
+        ("app:1", "mirror/webapp:1", false),
+        ("", "nginx:latest", false),
+    ] {
+        assert_eq!(means(reference, name), is_meant, "{reference} {name}");
+    }
+}
+
+#[test]
+fn an_unknown_pause_image_stops_the_prune() {
+    let error = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| {
+        case.judge(Images::default())
+    })
+    .unwrap_err();
+    assert_eq!(error.hints(), ["name it with --keep-image"]);
+}

@@ -1,0 +1,253 @@
+//! What the rules know about a node, its machine and the cluster around it.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
+};
+
+use jiff::Timestamp;
+use k8s_openapi::api::core::v1::Taint;
+use serde::{Deserialize, Serialize};
+use upkeep::ssh::HostError;
+
+use crate::facts::Ready;
+
+/// One node, as it is now.
+#[derive(Debug, Clone, Default)]
+pub struct Scene {
+    pub name: String,
+    pub node: Option<Node>,
+    /// Nothing if the user says that it is powered off.
+    pub machine: Option<Result<Machine, HostError>>,
+    /// The other control plane nodes, and nodes with the same machine ID.
+    pub others: Vec<Node>,
+    /// Nothing if the node cannot have a member.
+    pub etcd: Option<Etcd>,
+    pub reboot: Option<Reboot>,
+    pub saved: Option<Saved>,
+}
+
+#[derive(Debug, Clone)]
+pub struct Node {
+    pub name: String,
+    pub uid: String,
+    pub machine_id: String,
+    pub boot_id: String,
+    pub addresses: Vec<String>,
+    /// Where SSH connects to without `--ssh-host`.
+    pub ssh: String,
+    pub ready: Ready,
+    pub is_cordoned: bool,
+    /// That of the evacuation that has cordoned it.
+    pub reason: Option<String>,
+    pub is_control_plane: bool,
+    pub has_etcd_role: bool,
+    /// The version of its kubelet, and its operating system.
+    pub system: String,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct Machine {
+    pub is_root: bool,
+    pub id: String,
+    pub boot_id: String,
+    /// Whether this program runs on it.
+    pub is_local: bool,
+    /// In seconds since 1970.
+    pub clock: i64,
+    pub hostname: String,
+    pub addresses: Vec<String>,
+    /// `systemctl is-system-running`. Empty without systemd.
+    pub state: String,
+    pub units: Vec<Unit>,
+    /// What turns swap on at boot.
+    pub swap: Vec<String>,
+    pub is_swapping: bool,
+    pub allows_swap: bool,
+    pub mounts: Vec<Mount>,
+    /// The real path of `/var/lib/kubelet`.
+    pub kubelet_folder: String,
+    pub needs_reboot: Option<bool>,
+    /// The minor version of kubeadm.
+    pub kubeadm: Option<u32>,
+    /// That of the container runtime.
+    pub socket: String,
+    /// Whether it has crictl, or a curl that can replace it.
+    pub has_cri_client: bool,
+    /// What a reset deletes, relative to `/etc/kubernetes`.
+    pub files: BTreeSet<String>,
+    /// `pki/ca.crt`.
+    pub ca: String,
+    pub kubelet_flags: BTreeMap<String, String>,
+    pub api_server_flags: BTreeMap<String, String>,
+    pub etcd_folder: String,
+    pub has_etcd_data: bool,
+    /// An etcd outside of pods.
+    pub has_etcd_service: bool,
+    /// The program that listens on port 10250.
+    pub port_user: Option<String>,
+    /// The address of `cni0`.
+    pub bridge: Option<String>,
+    pub stage: Stage,
+}
+
+/// How far an unfinished run has come on a machine.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Stage {
+    #[default]
+    Untouched,
+    /// Its files are incomplete, or those of a failed join.
+    Changed,
+    Joined,
+}
+
+/// A unit of systemd: the kubelet, a distribution that contains it, or a container runtime.
+#[derive(Debug, Clone, Default)]
+pub struct Unit {
+    pub name: String,
+    pub is_kubelet: bool,
+    pub is_active: bool,
+    pub starts_at_boot: bool,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct Mount {
+    pub path: String,
+    pub is_network: bool,
+    pub hangs: bool,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct Etcd {
+    pub members: Vec<Member>,
+    /// Why the quorum is unknown or lost.
+    pub doubt: Option<String>,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct Member {
+    pub id: String,
+    pub name: String,
+    /// The node of its pod.
+    pub node: Option<String>,
+    /// The hosts of its peer URLs.
+    pub hosts: Vec<String>,
+    pub votes: bool,
+    pub works: bool,
+    pub is_leader: bool,
+}
+
+/// The settings of kubeadm in the cluster.
+#[derive(Debug, Clone, Default)]
+pub struct Kubeadm {
+    /// Whether the ConfigMap `kubeadm-config` exists.
+    pub exists: bool,
+    pub has_own_etcd: bool,
+    pub has_shared_endpoint: bool,
+    pub forbids_swap: bool,
+    /// The API server and the CA for new nodes.
+    pub server: String,
+    pub ca: String,
+    /// The clients of the API server, each with the addresses that it uses.
+    pub clients: Vec<(String, Vec<String>)>,
+}
+
+/// A pod that stays on a drained node.
+#[derive(Debug, Clone)]
+pub struct Resident {
+    /// Its DaemonSet, or a static pod itself: `kube-system/kube-proxy`.
+    pub owner: String,
+    pub is_ready: bool,
+    /// The earliest start of its running containers, on the clock of the node.
+    pub started: Option<i64>,
+}
+
+/// Stored before a reboot or a shutdown, until the whole command has finished.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Reboot {
+    pub boot_id: String,
+    /// [`Machine::clock`].
+    pub clock: i64,
+    /// The [`Resident::owner`] of the pods that were Ready.
+    pub awaited: Vec<String>,
+    pub has_member: bool,
+    pub since: Timestamp,
+    pub is_done: bool,
+}
+
+/// What a join needs of the time before a reset. Stored in the backup.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct Saved {
+    pub version: u32,
+    pub machine_id: String,
+    pub address: String,
+    pub is_control_plane: bool,
+    /// Empty if the Node was deleted without a backup.
+    pub labels: BTreeMap<String, String>,
+    pub taints: Vec<Taint>,
+    pub provider_id: Option<String>,
+    pub kubelet_flags: BTreeMap<String, String>,
+    pub api_server_flags: BTreeMap<String, String>,
+    pub archive: Option<PathBuf>,
+    /// The files in the archive that a join does not create.
+    pub extra_files: Vec<String>,
+}
+
+/// The container images of a node.
+#[derive(Debug, Clone, Default)]
+pub struct Images {
+    pub all: Vec<Image>,
+    /// The names and IDs in its pods and containers.
+    pub used: Vec<String>,
+    /// The names of the pause image in the settings of the runtime and the kubelet.
+    pub pause: Vec<String>,
+}
+
+#[derive(Debug, Clone, Default, Serialize)]
+pub struct Image {
+    pub id: String,
+    pub tags: Vec<String>,
+    pub digests: Vec<String>,
+    pub size: u64,
+    #[serde(skip)]
+    pub is_pinned: bool,
+}
+
+impl Machine {
+    pub fn is_joined(&self) -> bool {
+        self.files.contains("kubelet.conf")
+    }
+
+    pub fn has_etcd_pod(&self) -> bool {
+        self.files.contains("manifests/etcd.yaml")
+    }
+
+    pub fn runs_kubelet(&self) -> bool {
+        self.port_user.is_some() || self.units.iter().any(|unit| unit.is_kubelet && unit.is_active)
+    }
+
+    /// The mounts of the kubelet with data that outlive their pods.
+    pub fn volumes(&self) -> impl Iterator<Item = &Mount> {
+        const EPHEMERAL: [&str; 5] = ["projected", "secret", "configmap", "downward-api", "empty-dir"];
+        self.mounts.iter().filter(|mount| {
+            let Some(rest) = mount.path.strip_prefix(&self.kubelet_folder) else {
+                return false;
+            };
+            match rest.split('/').collect::<Vec<&str>>()[..] {
+                ["", "pods", _, "volume-subpaths", ..] => false,
+                ["", "pods", _, "volumes", kind, _] => !EPHEMERAL.contains(&kind.trim_start_matches("kubernetes.io~")),
+                _ => rest.starts_with('/'),
+            }
+        })
+    }
+}
+
+impl Member {
+    pub fn is_on(&self, name: &str, addresses: &[String]) -> bool {
+        self.name == name
+            || self.node.as_deref() == Some(name)
+            || self.hosts.iter().any(|host| addresses.contains(host))
+    }
+}

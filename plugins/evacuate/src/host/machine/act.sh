@@ -1,0 +1,102 @@
+# Functions that change a machine. The input is a number; so many lines with the machine ID, a function and its arguments;
+# and data. Each function can run again after it was interrupted.
+
+stage=/etc/kubernetes/kubectl-upkeep.v1.stage
+
+fail() { printf '%s\n' "$1" >&2; exit 1; }
+
+machine_id() { cat /etc/machine-id 2>/dev/null || cat /var/lib/dbus/machine-id; }
+
+# The rest of the function also runs if the connection ends.
+to_the_end() { trap '' HUP INT TERM PIPE; }
+
+# In its own session, and without the lock, which a daemon would keep.
+logged() {
+	setsid "$@" >"$work/log" 2>&1 </dev/null 9>&- && return
+	code=$?
+	fail "exit code $code: $({ grep -E '\[ERROR|^error' "$work/log" || tail -n 3 "$work/log"; } | tr -s '\t\n' '  ' | head -c 900)"
+}
+
+run_command() {
+	cat >"$work/command"
+	# Its programs must not inherit ignored signals.
+	trap : HUP INT TERM PIPE
+	logged sh "$work/command"
+}
+
+power() { # reboot or poweroff, boot ID
+	[ "$(cat /proc/sys/kernel/random/boot_id)" != "$2" ] || systemctl --no-block "$1"
+}
+
+# -h: an archive with only a link would save nothing.
+pack() { # files below /etc/kubernetes
+	tar -C /etc/kubernetes -czhf - -- "$@"
+}
+
+unpack() { # the same; data: the archive
+	mark changed
+	tar -C /etc/kubernetes -xzpf - -- "$@"
+}
+
+mark() { mkdir -p /etc/kubernetes && echo "$1" >$stage && sync || exit; }
+
+finish() { rm -f $stage; }
+
+# Without that phase, kubeadm leaves etcd and its data alone. Without a kubeconfig, it waits for no API server.
+reset() { # socket, the folder of etcd or nothing
+	to_the_end
+	mark changed
+	logged systemctl stop kubelet
+	# Old releases of kubeadm delete the content of a mount that is busy.
+	for path in $(cut -d ' ' -f 2 /proc/self/mounts | grep "^$(readlink -m /var/lib/kubelet)/" | sort -ru); do
+		logged umount "$path"
+	done
+	logged kubeadm reset --force --skip-phases=remove-etcd-member --kubeconfig="$work/none" --cri-socket="unix://$1"
+	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
+}
+
+# The token is only in memory and in files below /run, never in the arguments of a program.
+join() { # the configuration, the kubeconfig for discovery
+	to_the_end
+	mark changed
+	printf '%s\n' "$1" >"$work/config"
+	printf '%s\n' "$2" >"$work/discovery"
+	cd "$work" && logged kubeadm join --config config
+	mark joined
+}
+
+# The next reading shows what is left.
+remove_images() { # IDs
+	find_socket
+	service=Image
+	for id; do
+		if command -v crictl >/dev/null; then
+			crictl --timeout 120s -i "unix://$socket" rmi "$id"
+		else
+			cri RemoveImage "$(printf '\\%03o\\n\\%03o\\n\\%03o' $((${#id} + 4)) $((${#id} + 2)) ${#id})%s" "$id"
+		fi 2>&1 >/dev/null | tail -n 1
+	done
+}
+
+read -r count
+read -r wanted
+set --
+while [ $# -lt $((count - 1)) ]; do
+	IFS= read -r word
+	set -- "$@" "$word"
+done
+# A function of a killed run can still be at work.
+if [ -w /run ] && [ "$1" != api_server ]; then
+	exec 9>/run/kubectl-upkeep-host.lock
+	chmod 600 /run/kubectl-upkeep-host.lock
+	flock -w 5 9 || fail 'a step of another run is still at work'
+fi
+case $1 in
+identity | state | images | api_server) ;;
+*)
+	[ "$(machine_id)" = "$wanted" ] || fail 'its address now leads to another machine'
+	work=$(mktemp -d /run/kubectl-upkeep-host.XXXXXX) || exit
+	trap 'rm -rf "$work"' EXIT
+	;;
+esac
+"$@"

@@ -1,0 +1,71 @@
+//! The images and containers of a runtime: JSON from crictl, or messages of `runtime.v1` from curl.
+
+use prost::Message;
+use serde::{Deserialize, Deserializer, de::DeserializeOwned};
+use upkeep_cni::gather::node::cri_answer;
+
+use super::parse::text;
+use crate::host::facts::{Image, Images};
+
+#[derive(Message, Deserialize)]
+struct ImageList {
+    #[prost(message, repeated, tag = "1")]
+    images: Vec<Listed>,
+}
+
+#[derive(Message, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Listed {
+    #[prost(string, tag = "1")]
+    id: String,
+    #[prost(string, repeated, tag = "2")]
+    repo_tags: Vec<String>,
+    #[prost(string, repeated, tag = "3")]
+    repo_digests: Vec<String>,
+    #[prost(uint64, tag = "4")]
+    #[serde(deserialize_with = "number")]
+    size: u64,
+    #[prost(bool, tag = "8")]
+    pinned: bool,
+}
+
+#[derive(Message, Deserialize)]
+struct ContainerList {
+    #[prost(message, repeated, tag = "1")]
+    containers: Vec<Container>,
+}
+
+#[derive(Message, Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Container {
+    #[prost(string, tag = "5")]
+    image_ref: String,
+}
+
+fn number<'de, D: Deserializer<'de>>(text: D) -> Result<u64, D::Error> {
+    String::deserialize(text)?.parse().map_err(serde::de::Error::custom)
+}
+
+fn answer<T: Message + Default + DeserializeOwned>(text: &str) -> Result<T, String> {
+    match text.starts_with('{') {
+        true => serde_json::from_str(text).map_err(|error| error.to_string()),
+        false => cri_answer(text),
+    }
+}
+
+pub fn parse(output: &[u8]) -> Result<Images, String> {
+    let ImageList { images } = answer(&text(output, "images"))?;
+    let ContainerList { containers } = answer(&text(output, "containers"))?;
+    let image = |listed: Listed| Image {
+        id: listed.id,
+        tags: listed.repo_tags,
+        digests: listed.repo_digests,
+        size: listed.size,
+        is_pinned: listed.pinned,
+    };
+    Ok(Images {
+        all: images.into_iter().map(image).collect(),
+        used: containers.into_iter().map(|container| container.image_ref).collect(),
+        pause: text(output, "pause").lines().map(str::to_owned).collect(),
+    })
+}

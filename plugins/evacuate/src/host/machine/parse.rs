@@ -1,0 +1,108 @@
+//! Turns the output of `read.sh` into facts.
+
+use std::collections::BTreeMap;
+
+use upkeep::ssh::sections;
+
+use crate::host::facts::{Machine, Mount, Stage, Unit};
+
+/// The content of a section. Empty if it is missing.
+pub fn text(output: &[u8], kind: &str) -> String {
+    let section = sections(output).into_iter().find(|section| section.kind == kind);
+    section
+        .map(|section| String::from_utf8_lossy(section.content).into_owned())
+        .unwrap_or_default()
+}
+
+pub fn machine(output: &[u8]) -> Machine {
+    let text = |kind: &str| text(output, kind);
+    let lines = |kind: &str| text(kind).lines().map(str::to_owned).collect::<Vec<String>>();
+    let has = |kind: &str| !text(kind).is_empty();
+    let links = text("addresses");
+    let addresses = || {
+        links.lines().filter_map(|line| {
+            let mut words = line.split_whitespace();
+            Some((words.nth(1)?, words.nth(1)?.split('/').next()?.to_owned()))
+        })
+    };
+    Machine {
+        is_root: text("user") == "0",
+        id: text("id"),
+        boot_id: text("boot"),
+        is_local: false,
+        clock: text("clock").parse().unwrap_or(i64::MAX),
+        hostname: text("hostname").to_ascii_lowercase(),
+        // Tenants can choose the addresses of Services.
+        addresses: addresses()
+            .filter(|(link, _)| !matches!(*link, "lo" | "kube-ipvs0"))
+            .map(|(_, address)| address)
+            .collect(),
+        state: text("state").replace("offline", ""),
+        units: text("units").split("\n\n").filter_map(unit).collect(),
+        swap: lines("swap"),
+        is_swapping: has("swapping"),
+        allows_swap: has("allows-swap"),
+        mounts: text("mounts").lines().filter_map(mount).collect(),
+        kubelet_folder: text("kubelet-folder"),
+        needs_reboot: has("needs-reboot").then(|| text("needs-reboot") == "yes"),
+        kubeadm: text("kubeadm").split('.').nth(1).and_then(|minor| minor.parse().ok()),
+        socket: text("socket"),
+        has_cri_client: has("cri-client"),
+        files: lines("files").into_iter().collect(),
+        ca: text("ca"),
+        kubelet_flags: flags(&text("kubelet-flags")),
+        api_server_flags: flags(&text("api-server")),
+        etcd_folder: text("etcd-folder"),
+        has_etcd_data: has("etcd-data"),
+        has_etcd_service: has("etcd-services"),
+        port_user: text("port")
+            .lines()
+            .nth(1)
+            .map(|line| line.split('"').nth(1).unwrap_or("another program").to_owned()),
+        bridge: addresses()
+            .find(|(link, _)| *link == "cni0")
+            .map(|(_, address)| address),
+        stage: match text("stage").as_str() {
+            "" => Stage::Untouched,
+            "joined" => Stage::Joined,
+            _ => Stage::Changed,
+        },
+    }
+}
+
+fn unit(text: &str) -> Option<Unit> {
+    let get = |key: &str| {
+        text.lines()
+            .find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
+            .unwrap_or_default()
+    };
+    let name = get("Id").strip_suffix(".service")?;
+    let is_kubelet = !matches!(name, "containerd" | "crio" | "docker");
+    // Docker starts its containerd.
+    let is_needed = !is_kubelet
+        && ["WantedBy", "RequiredBy", "BoundBy"]
+            .iter()
+            .any(|key| get(key).contains(".service"));
+    Some(Unit {
+        name: name.to_owned(),
+        is_kubelet,
+        is_active: get("ActiveState") == "active",
+        starts_at_boot: get("UnitFileState") == "enabled" || is_needed,
+    })
+}
+
+fn mount(line: &str) -> Option<Mount> {
+    let (state, path) = line.split_once(' ')?;
+    Some(Mount {
+        path: path.to_owned(),
+        is_network: state != "local",
+        hangs: state == "hangs",
+    })
+}
+
+fn flags(text: &str) -> BTreeMap<String, String> {
+    let pairs = text
+        .split([' ', '\n', '"', '\''])
+        .filter_map(|word| word.strip_prefix("--")?.split_once('='));
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+}

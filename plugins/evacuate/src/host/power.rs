@@ -1,0 +1,112 @@
+//! The request for a reboot or a shutdown, and the wait for its result.
+
+use jiff::Timestamp;
+use upkeep::{
+    Result,
+    ssh::{HostError, Script},
+};
+
+use super::{
+    Work,
+    decide::reboot::{is_off, missing},
+    facts::{Reboot, Scene},
+    machine,
+};
+use crate::{facts::Ready, rules::commands};
+
+impl Work<'_> {
+    /// `verb` is that of systemctl.
+    pub(super) async fn request(&self, scene: &Scene, verb: &str) -> Result<Reboot> {
+        let case = self.case(scene, &[]);
+        let machine = case.identified()?;
+        // A pod that was broken before must not stop the round. On a node that is not Ready, no pod is.
+        let was_ready = scene.node.as_ref().is_some_and(|node| node.ready == Ready::True);
+        let pods = self
+            .residents(&scene.name)
+            .await?
+            .into_iter()
+            .filter(|pod| pod.is_ready || !was_ready);
+        let record = Reboot {
+            boot_id: machine.boot_id.clone(),
+            clock: machine.clock,
+            awaited: pods.map(|pod| pod.owner).collect(),
+            has_member: scene.member(self.options).is_some(),
+            since: Timestamp::now(),
+            is_done: false,
+        };
+        self.store(scene, &record).await?;
+        match machine::act(
+            &self.host(scene),
+            &machine.id,
+            &["power", verb, &machine.boot_id],
+            b"",
+            self.options.limit,
+        )
+        .await
+        {
+            Ok(_) | Err(HostError::Lost(_)) => Ok(record),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    async fn store(&self, scene: &Scene, record: &Reboot) -> Result<()> {
+        let Some(node) = &scene.node else { return Ok(()) };
+        self.patiently(&scene.name, async || self.record(&node.uid, record).await)
+            .await
+    }
+
+    pub(super) async fn await_boot(&self, scene: &Scene) -> Result<()> {
+        let (name, record) = (&scene.name, scene.reboot.clone().unwrap_or_default());
+        let lacks = async || match missing(&record, &self.node(name).await?, &self.residents(name).await?) {
+            None if record.has_member => self.missing_member(scene).await,
+            why => Ok(why),
+        };
+        self.wait(name, "return", lacks).await?;
+        self.store(
+            scene,
+            &Reboot {
+                is_done: true,
+                awaited: Vec::new(),
+                ..record
+            },
+        )
+        .await
+    }
+
+    pub(super) async fn missing_member(&self, scene: &Scene) -> Result<Option<String>> {
+        let now = Scene {
+            etcd: Some(self.etcd(scene).await?),
+            ..scene.clone()
+        };
+        Ok((!now.member(self.options).is_some_and(|member| member.works))
+            .then(|| "its etcd member is not healthy".to_owned()))
+    }
+
+    /// sshd stops early, and a kubelet can stop for other reasons, so it needs both signs.
+    pub(super) async fn await_off(&self, scene: &Scene) -> Result<()> {
+        let (name, host) = (&scene.name, self.host(scene));
+        let lacks = async || {
+            if self.node(name).await?.ready != Ready::Unknown {
+                return Ok(Some("Kubernetes has not noticed the end of its kubelet".to_owned()));
+            }
+            let answer = host
+                .run_anew(Script::new(":"), b"", std::time::Duration::from_secs(15))
+                .await;
+            Ok((!answer.is_err_and(|error| is_off(&error))).then(|| "it still answers SSH".to_owned()))
+        };
+        self.wait(name, "shut down", lacks).await?;
+        self.ui.note(&format!(
+            "when node/{name} is on again, run '{}'",
+            commands::restore(name)
+        ));
+        self.store(
+            scene,
+            &Reboot {
+                is_done: true,
+                awaited: Vec::new(),
+                ..scene.reboot.clone().unwrap_or_default()
+            },
+        )
+        .await
+    }
+}

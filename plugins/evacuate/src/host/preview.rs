@@ -1,0 +1,171 @@
+//! All checks before the first change, the preview, and the question.
+
+use std::collections::BTreeSet;
+
+use upkeep::{
+    Error, Exit, Result,
+    access::Right,
+    args::DryRun,
+    lock::lease,
+    ui::{list, plural},
+};
+
+use super::{
+    Job, Work,
+    decide::{Case, Step},
+    facts::Scene,
+    report,
+};
+use crate::{
+    plan::Plan,
+    rules::{host::Operation, options::Options},
+};
+
+/// Findings of an evacuation that the steps handle.
+const HANDLED: [&str; 5] = [
+    "etcd-member",
+    "etcd-unknown",
+    "kubelet-running",
+    "node-silent",
+    "daemonset",
+];
+
+impl Work<'_> {
+    /// In the order of the run: what an earlier run has begun, workers, the control plane with the leader last.
+    pub(super) fn jobs(&self, mut scenes: Vec<Scene>) -> Result<Vec<Job>> {
+        let options = self.options;
+        scenes.sort_by_key(|scene| {
+            (
+                scene.reboot.as_ref().is_none_or(|record| !record.is_done),
+                !scene.has_own_cordon(options),
+                scene.is_control_plane(options),
+                scene.member(options).is_some_and(|member| member.is_leader),
+            )
+        });
+        let (mut jobs, mut earlier, mut errors): (Vec<Job>, Vec<String>, Vec<Error>) = Default::default();
+        for scene in scenes {
+            let case = Case {
+                earlier: &earlier,
+                ..self.case(&scene, &[])
+            };
+            match case.next() {
+                Ok(next) => {
+                    self.report.borrow_mut().add(&case, &next);
+                    earlier.extend(next.skip.is_none().then(|| scene.name.clone()));
+                    jobs.push(Job {
+                        scene,
+                        confirmed: next.steps.clone(),
+                        next,
+                        done: Vec::new(),
+                        is_fresh: false,
+                    });
+                }
+                Err(error) => errors.push(error),
+            }
+        }
+        // So that the user can repair all nodes at once.
+        let last = errors.pop();
+        errors.iter().for_each(|error| self.ui.error(error));
+        last.map_or(Ok(jobs), Err)
+    }
+
+    /// Returns the namespaces of the pods that leave.
+    pub(super) async fn preview(&self, jobs: &[Job]) -> Result<BTreeSet<String>> {
+        let (mut namespaces, mut warnings, mut pods): (BTreeSet<String>, Vec<String>, usize) = Default::default();
+        for batch in self.batches(jobs) {
+            let options = Options {
+                delete: self.options.operation == Operation::Reset,
+                ..self.drain_options(&jobs[batch])
+            };
+            if options.names.is_empty() {
+                continue;
+            }
+            let mut plan = Plan::make(self.connection, options, None, self.time, &self.ui).await?;
+            warnings.extend([plan.waive(&HANDLED), plan.dangers(&self.ui)].concat());
+            plan.check(&self.ui)?;
+            pods += plan.pods().len();
+            namespaces.extend(plan.pods().into_iter().filter_map(|pod| pod.namespace));
+        }
+        self.check_rights(jobs).await?;
+        for job in jobs
+            .iter()
+            .filter(|job| job.next.steps.contains(&Step::Join) && job.scene.is_control_plane(self.options))
+        {
+            self.shared_keys(&job.scene).await?;
+        }
+        report::preview(&self.ui, &self.report.borrow());
+        if pods > 0 {
+            self.ui.paragraph(&format!(
+                "This evicts {} in {}.",
+                plural(pods, "pod"),
+                list(&namespaces, 5)
+            ));
+        }
+        for job in jobs {
+            warnings.extend(
+                job.next
+                    .warnings
+                    .iter()
+                    .map(|text| format!("node/{}: {text}", job.scene.name)),
+            );
+        }
+        warnings.into_iter().for_each(|text| self.warn(text));
+        Ok(namespaces)
+    }
+
+    async fn check_rights(&self, jobs: &[Job]) -> Result<()> {
+        let within = |namespace: &str, verb: &'static str, group: &'static str, resource: &'static str| Right {
+            namespace: Some(namespace.to_owned()),
+            ..Right::new(verb, group, resource, "")
+        };
+        let mut rights: Vec<Right> = ["create", "patch"]
+            .map(|verb| within(lease::NAMESPACE, verb, "coordination.k8s.io", "leases"))
+            .into();
+        if jobs.iter().any(|job| job.next.steps.contains(&Step::Join)) {
+            rights.extend(["create", "delete"].map(|verb| within("kube-system", verb, "", "secrets")));
+            rights.push(Right::new("create", "", "nodes", ""));
+        }
+        let missing = self.explained(self.connection.lacks(rights).await)?;
+        let text = format!("you are not allowed to {}", list(&missing, 5));
+        match self.drain.dry_run {
+            _ if missing.is_empty() => {}
+            DryRun::Client => self.warn(text),
+            _ => return Err(Error::failed(text).hint("ask for these permissions; docs/rbac has the roles")),
+        }
+        Ok(())
+    }
+
+    /// People mistake a reset for a reboot, and one cluster for another.
+    pub(super) async fn confirm(&self, jobs: &[Job]) -> Result<()> {
+        let (ui, operation) = (&self.ui, self.options.operation);
+        let changed: Vec<&Job> = jobs
+            .iter()
+            .filter(|job| job.next.steps.iter().any(|step| step.is_checked()))
+            .collect();
+        if changed.is_empty() {
+            return Ok(());
+        }
+        if operation.resets() {
+            self.saving
+                .prepare()
+                .await
+                .map_err(|error| error.with_exit(Exit::Refused))?;
+        }
+        if !ui.must_confirm(self.drain.yes, &format!("--{}", operation.name()))? {
+            return Ok(());
+        }
+        let (cluster, nodes) = (&self.connection.server, plural(changed.len(), "node"));
+        match operation {
+            Operation::Reboot => ui.confirm_or_cancel(&format!("Reboot {nodes} of {cluster}?")),
+            Operation::Shutdown => ui.confirm_or_cancel(&format!("Power off {nodes} of {cluster}?")),
+            _ => changed.iter().map(|job| &job.scene.name).try_for_each(|name| {
+                match ui.confirm_by_name(&format!("This resets node/{name} of {cluster}. Type its name"), name)? {
+                    true => Ok(()),
+                    false => Err(Error::refused(format!(
+                        "cancelled, because the answer was not {name:?}; nothing was changed"
+                    ))),
+                }
+            }),
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! `--prune-images`. It neither cordons nor evicts.
+
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use upkeep::{
+    Error, Result,
+    args::DryRun,
+    ui::{human_bytes, plural},
+};
+
+use super::{
+    Work,
+    decide::{Next, Step, images::Judged},
+    facts::Scene,
+    machine, report,
+};
+
+/// Nodes at the same time.
+const AT_ONCE: usize = 16;
+
+fn unused(images: &[Judged]) -> impl Iterator<Item = &Judged> {
+    images.iter().filter(|one| one.kept_because.is_none())
+}
+
+/// Images can share layers, and containerd reports the compressed size.
+fn amount<'a>(images: impl Iterator<Item = &'a Judged>) -> String {
+    let sizes: Vec<u64> = images.map(|one| one.image.size).collect();
+    format!(
+        "{} of {}",
+        plural(sizes.len(), "image"),
+        human_bytes(sizes.into_iter().fold(0, u64::saturating_add))
+    )
+}
+
+impl Work<'_> {
+    pub(super) async fn prune(&self, scenes: &[Scene]) -> Result<()> {
+        let all: Vec<Vec<Judged>> = stream::iter(scenes)
+            .map(|scene| self.judged(scene))
+            .buffered(AT_ONCE)
+            .try_collect()
+            .await?;
+        for (scene, images) in scenes.iter().zip(&all) {
+            let mut report = self.report.borrow_mut();
+            report.add(
+                &self.case(scene, &[]),
+                &Next {
+                    steps: vec![Step::PruneImages],
+                    ..Next::default()
+                },
+            );
+            report.set_images(&scene.name, images.clone());
+            report::images(&self.ui, &scene.name, images, self.drain.format);
+        }
+        let removed = || all.iter().flat_map(|images| unused(images));
+        if self.drain.dry_run != DryRun::None {
+            self.ui
+                .status(&format!("{} would be removed (dry run)", amount(removed())));
+            return Ok(());
+        }
+        if removed().count() > 0 && self.ui.must_confirm(self.drain.yes, "--prune-images")? {
+            self.ui.confirm_or_cancel(&format!("Remove {}?", amount(removed())))?;
+        }
+        let work = stream::iter(scenes.iter().zip(all)).map(|(scene, images)| self.remove_images(scene, images));
+        let mut errors: Vec<Error> = work
+            .buffered(AT_ONCE)
+            .filter_map(async |result| result.err())
+            .collect()
+            .await;
+        let last = errors.pop();
+        errors.iter().for_each(|error| self.ui.error(error));
+        last.map_or(Ok(()), Err)
+    }
+
+    async fn judged(&self, scene: &Scene) -> Result<Vec<Judged>> {
+        let case = self.case(scene, &[]);
+        case.check_prune()?;
+        let mut images = machine::images(&self.host(scene)).await?;
+        images.used.extend(self.images_of_pods(&scene.name).await?);
+        case.judge(images)
+    }
+
+    /// A pod can have started since the preview. Runtimes also remove an image that is in use.
+    async fn remove_images(&self, scene: &Scene, mut images: Vec<Judged>) -> Result<()> {
+        let name = &scene.name;
+        let now = self
+            .judged(&Scene {
+                node: Some(self.node(name).await?),
+                ..scene.clone()
+            })
+            .await?;
+        for one in &mut images {
+            one.kept_because = one
+                .kept_because
+                .or_else(|| now.iter().find(|now| now.image.id == one.image.id)?.kept_because);
+        }
+        let words: Vec<&str> = ["remove_images"]
+            .into_iter()
+            .chain(unused(&images).map(|one| one.image.id.as_str()))
+            .collect();
+        self.has_begun.set(true);
+        let said = self.act(scene, &words, b"").await?;
+        let left = machine::images(&self.host(scene)).await?.all;
+        images
+            .iter_mut()
+            .for_each(|one| one.removed = left.iter().all(|image| image.id != one.image.id));
+        self.report.borrow_mut().set_images(name, images.clone());
+        if unused(&images).any(|one| !one.removed) {
+            let error = Error::failed(format!(
+                "node/{name} still has {}",
+                amount(unused(&images).filter(|one| !one.removed))
+            ));
+            return Err(String::from_utf8_lossy(&said)
+                .lines()
+                .take(3)
+                .fold(error, Error::caused_by));
+        }
+        self.report
+            .borrow_mut()
+            .finish(&self.case(scene, &[]), Step::PruneImages);
+        self.ui
+            .data(&format!("node/{name} pruned: {}", amount(unused(&images))));
+        Ok(())
+    }
+}

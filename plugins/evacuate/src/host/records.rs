@@ -1,0 +1,91 @@
+//! Which nodes an unfinished command has rebooted or shut down: annotations of one Lease, by the UID of the node.
+//!
+//! A kubelet cannot forge them there, and one patch removes all. So a run that is killed at its end forgets no node alone.
+
+use std::collections::BTreeMap;
+
+use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::api::coordination::v1::Lease;
+use kube::{Api, ResourceExt as _, api::Patch};
+use serde_json::json;
+use upkeep::{Result, error::status, lock::lease::NAMESPACE};
+
+use super::{Work, facts::Reboot};
+use crate::drive::patch::{params, post_params, unchanged};
+
+const PREFIX: &str = "v1.kubectl-upkeep/";
+/// After this time, the same command is a new round.
+const KEPT: SignedDuration = SignedDuration::from_hours(24);
+
+impl Work<'_> {
+    fn lease(&self) -> (Api<Lease>, String) {
+        (
+            Api::namespaced(self.lists.client(), NAMESPACE),
+            format!("kubectl-upkeep-{}s", self.options.operation.name()),
+        )
+    }
+
+    pub(super) async fn records(&self) -> Result<BTreeMap<String, Reboot>> {
+        if !self.options.operation.cuts_power() {
+            return Ok(BTreeMap::new());
+        }
+        let (api, name) = self.lease();
+        let lease = self.explained(api.get_opt(&name).await)?.unwrap_or_default();
+        let read = lease.annotations().iter().filter_map(|(key, text)| {
+            Some((
+                key.strip_prefix(PREFIX)?.to_owned(),
+                serde_json::from_str::<Reboot>(text).ok()?,
+            ))
+        });
+        let mut records: BTreeMap<String, Reboot> = read.collect();
+        // A round through a large pool can itself take longer.
+        if records
+            .values()
+            .all(|record| Timestamp::now().duration_since(record.since) > KEPT)
+            && !records.is_empty()
+        {
+            records.clear();
+            if self.drain.dry_run == upkeep::args::DryRun::None {
+                self.explained(api.delete(&name, &unchanged(&lease)).await)?;
+            }
+        }
+        Ok(records)
+    }
+
+    pub(super) async fn record(&self, uid: &str, record: &Reboot) -> Result<()> {
+        let (api, name) = self.lease();
+        let mut lease = Lease::default();
+        lease.metadata.name = Some(name.clone());
+        lease
+            .annotations_mut()
+            .insert(format!("{PREFIX}{uid}"), json!(record).to_string());
+        let answer = match api.patch(&name, &params(), &Patch::Merge(&lease)).await {
+            Err(error) if is_missing(&error) => api.create(&post_params(), &lease).await,
+            answer => answer,
+        };
+        self.explained(answer).map(drop)
+    }
+
+    pub(super) async fn forget(&self, uids: &[&String]) -> Result<()> {
+        let (api, name) = self.lease();
+        let keys: BTreeMap<String, ()> = uids.iter().map(|uid| (format!("{PREFIX}{uid}"), ())).collect();
+        match api
+            .patch(
+                &name,
+                &params(),
+                &Patch::Merge(json!({"metadata": {"annotations": keys}})),
+            )
+            .await
+        {
+            // If this fails, another run uses it.
+            Ok(lease) if lease.annotations().is_empty() => drop(api.delete(&name, &unchanged(&lease)).await),
+            Err(error) if !is_missing(&error) => return self.explained(Err(error)),
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+pub fn is_missing(error: &kube::Error) -> bool {
+    status(error).is_some_and(|status| status.code == 404)
+}

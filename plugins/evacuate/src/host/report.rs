@@ -1,0 +1,236 @@
+//! The preview, the result lines and the document.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use upkeep::{
+    Error, Result,
+    args::DryRun,
+    output::{Format, outcome},
+    ui::{Ui, escape, human_bytes, list},
+};
+
+use super::decide::{Case, Next, Skip, Step, images::Judged, join::extra_files};
+use crate::rules::host::Operation;
+
+#[derive(Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    operation: &'static str,
+    dry_run: &'static str,
+    nodes: Vec<Row>,
+    pub warnings: Vec<String>,
+    pub backup: Option<String>,
+    pub velero_backup: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Row {
+    name: String,
+    skipped: Option<Skip>,
+    steps: Vec<Line>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    images: Option<Vec<Judged>>,
+}
+
+#[derive(PartialEq, Serialize)]
+struct Line {
+    action: Step,
+    description: String,
+    done: bool,
+}
+
+impl Report {
+    pub fn new(operation: Operation, dry_run: DryRun) -> Self {
+        Self {
+            operation: operation.name(),
+            dry_run: dry_run.name(),
+            ..Self::default()
+        }
+    }
+
+    pub fn add(&mut self, case: &Case<'_>, next: &Next) {
+        let steps = next.steps.iter().map(|&action| Line {
+            action,
+            description: planned(case, action),
+            done: false,
+        });
+        self.nodes.push(Row {
+            name: case.scene.name.clone(),
+            skipped: next.skip,
+            steps: steps.collect(),
+            images: None,
+        });
+    }
+
+    /// The leader can have changed since the preview: then a step is new, or not needed any more.
+    pub fn finish(&mut self, case: &Case<'_>, action: Step) {
+        let Some(row) = self.nodes.iter_mut().find(|row| row.name == case.scene.name) else {
+            return;
+        };
+        let first = row.steps.iter().take_while(|line| line.done).count();
+        let end = row
+            .steps
+            .iter()
+            .position(|line| line.action == action)
+            .map_or(first, |at| first.max(at + 1));
+        row.steps.splice(
+            first..end,
+            [Line {
+                action,
+                description: planned(case, action),
+                done: true,
+            }],
+        );
+    }
+
+    pub fn set_images(&mut self, node: &str, images: Vec<Judged>) {
+        if let Some(row) = self.nodes.iter_mut().find(|row| row.name == node) {
+            row.images = Some(images);
+        }
+    }
+
+    pub fn print(&self, ui: &Ui, format: Format, error: Option<&Error>) -> Result<()> {
+        if format == Format::Name {
+            let finished = self
+                .nodes
+                .iter()
+                .filter(|row| row.steps.last().is_some_and(|line| line.done));
+            finished.for_each(|row| ui.data(&format!("node/{}", row.name)));
+        }
+        if format.is_document() {
+            outcome(ui, format, "NodeOperation", Some(self), error)
+        } else {
+            Ok(())
+        }
+    }
+}
+
+pub fn planned(case: &Case<'_>, step: Step) -> String {
+    let machine = case.scene.read_machine();
+    let text = match step {
+        Step::Save if machine.is_some_and(|machine| !machine.files.is_empty()) => {
+            "save its settings, manifests and keys on this machine"
+        }
+        Step::Save => "save its settings on this machine",
+        Step::Snapshot => "save a snapshot of etcd",
+        Step::Drain if case.scene.has_silent_kubelet() => "cordon it and evict its pods; no kubelet confirms their end",
+        Step::Drain => "cordon it and evict its pods",
+        Step::BeforeReboot => "run the command of --before-reboot",
+        Step::MoveLeader => "make another etcd member the leader",
+        Step::Reboot => "reboot it",
+        Step::Shutdown => "power it off",
+        Step::AwaitBoot => "wait for a new boot ID, Ready, and its DaemonSet and static pods",
+        Step::AwaitOff => "wait until SSH and its kubelet no longer respond",
+        Step::RemoveMember => &format!(
+            "remove the etcd member {}",
+            case.scene.member(case.options).map_or("", |member| &member.name)
+        ),
+        Step::Reset => {
+            let mut lost: Vec<String> = vec![
+                "its containers, /var/lib/kubelet, and the kubeconfigs, manifests and pki in /etc/kubernetes"
+                    .to_owned(),
+            ];
+            lost.extend(
+                machine
+                    .map(extra_files)
+                    .filter(|files| !files.is_empty())
+                    .map(|files| list(files, 10)),
+            );
+            lost.extend(
+                machine
+                    .filter(|machine| machine.has_etcd_data)
+                    .map(|machine| format!("{}/member", machine.etcd_folder)),
+            );
+            &format!("run kubeadm reset, which destroys {}", lost.join("; also "))
+        }
+        Step::CleanNetwork => "remove cni0, and the rules, links and state of kube-proxy and the CNI",
+        Step::Join if case.scene.is_control_plane(case.options) => "run kubeadm join as a control plane node",
+        Step::Join => "run kubeadm join as a worker",
+        Step::AwaitJoin => "wait until it is Ready",
+        Step::Uncordon => "uncordon it, unless others have cordoned it",
+        Step::Finish => "delete the progress file on the machine",
+        Step::DeleteNode => "delete the Node",
+        Step::PruneImages => "remove its unused images",
+    };
+    text.to_owned()
+}
+
+/// What follows `node/NAME`. The other steps print their own lines.
+pub fn result(step: Step) -> Option<&'static str> {
+    Some(match step {
+        Step::Save => "saved",
+        Step::Snapshot => "etcd snapshot saved",
+        Step::BeforeReboot => "prepared",
+        Step::Reboot => "rebooting",
+        Step::Shutdown => "shutting down",
+        Step::AwaitBoot => "rebooted",
+        Step::AwaitOff => "shut down",
+        Step::Reset => "reset",
+        Step::Join => "joined",
+        Step::AwaitJoin => "ready",
+        _ => return None,
+    })
+}
+
+/// Nodes with the same steps share them.
+pub fn preview(ui: &Ui, report: &Report) {
+    let mut rows: Vec<&Row> = report.nodes.iter().collect();
+    rows.sort_by_key(|row| row.skipped.is_none());
+    for rows in rows.chunk_by(|a, b| (a.skipped, &a.steps) == (b.skipped, &b.steps)) {
+        let names = list(rows.iter().map(|row| &row.name), 20);
+        ui.paragraph(&match (rows[0].skipped, report.operation) {
+            (None, _) => format!("Steps for {names}:"),
+            (Some(Skip::NotNeeded), _) => format!("No reboot is needed: {names}"),
+            (Some(Skip::Unknown), _) => {
+                format!("Left out, because the system does not say whether it needs a reboot: {names}")
+            }
+            (Some(Skip::AlreadyDone), "rejoin") => {
+                format!("Already Ready in the cluster (to join anyway, first run --reset): {names}")
+            }
+            (Some(Skip::AlreadyDone), _) => format!("Already done by an earlier run: {names}"),
+        });
+        ui.steps(rows[0].steps.iter().map(|line| line.description.clone()));
+    }
+}
+
+/// With `-o wide`, also those that stay.
+pub fn images(ui: &Ui, node: &str, images: &[Judged], format: Format) {
+    let shown = images
+        .iter()
+        .filter(|one| format == Format::Wide || one.kept_because.is_none());
+    let row = |Judged {
+                   image, kept_because, ..
+               }: &Judged| {
+        let names = if image.tags.is_empty() {
+            image
+                .digests
+                .iter()
+                .filter_map(|digest| digest.split('@').next())
+                .collect::<Vec<&str>>()
+                .join(", ")
+        } else {
+            image.tags.join(", ")
+        };
+        let id: String = image.id.trim_start_matches("sha256:").chars().take(12).collect();
+        vec![
+            escape(&id),
+            human_bytes(image.size),
+            kept_because.unwrap_or("unused").to_owned(),
+            escape(&names),
+        ]
+    };
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    images
+        .iter()
+        .filter_map(|one| one.kept_because)
+        .for_each(|reason| *counts.entry(reason).or_default() += 1);
+    ui.paragraph(&format!(
+        "node/{node} keeps these images: {}",
+        list(counts.iter().map(|(reason, count)| format!("{count} {reason}")), 5)
+    ));
+    let rows: Vec<Vec<String>> = shown.map(row).collect();
+    if !rows.is_empty() {
+        ui.status(&ui.status_table(&["ID", "SIZE", "STATE", "IMAGE"], rows));
+    }
+}

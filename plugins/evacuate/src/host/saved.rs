@@ -1,0 +1,138 @@
+//! The backup before a reset, from which a join restores labels, taints and files.
+
+use std::path::Path;
+
+use k8s_openapi::api::core::v1 as core;
+use serde_json::{Value, json};
+use upkeep::{
+    Error, Result,
+    backup::{self, RAW},
+    input,
+};
+
+use super::{
+    Work,
+    decide::join::extra_files,
+    facts::{Node, Saved, Scene, Stage},
+};
+use crate::drive::undo::undone;
+
+const VERSION: u32 = 1;
+
+impl Work<'_> {
+    /// From the latest backup of this node in this cluster.
+    pub(super) async fn saved(&self, name: &str) -> Result<Option<Saved>> {
+        let cluster = self.saving.backup().await?.folder().parent();
+        let runs = backup::runs("evacuate")
+            .into_iter()
+            .filter(|folder| folder.parent() == cluster);
+        let mut found = runs.filter_map(|folder| read(&folder, name).transpose());
+        found.next().transpose()
+    }
+
+    pub(super) async fn save(&self, scene: &Scene) -> Result<Saved> {
+        let (name, backup) = (&scene.name, self.saving.backup().await?);
+        let mut saved = scene.saved.clone().unwrap_or_default();
+        if let Some(machine) = scene.read_machine().filter(|machine| !machine.files.is_empty()) {
+            let words: Vec<&str> = ["pack"]
+                .into_iter()
+                .chain(machine.files.iter().map(String::as_str))
+                .collect();
+            let archive = backup.save_file(&format!("machines/{name}.tar.gz"), &self.act(scene, &words, b"").await?)?;
+            // Otherwise, an earlier backup has the complete files.
+            if machine.stage != Stage::Changed || saved.archive.is_none() {
+                (saved.archive, saved.extra_files) = (Some(archive), extra_files(machine));
+                (saved.kubelet_flags, saved.api_server_flags) =
+                    (machine.kubelet_flags.clone(), machine.api_server_flags.clone());
+            }
+        }
+        let mut object: Option<(core::Node, Value)> = None;
+        if scene.node.is_some() {
+            let (node, raw) = object.insert(self.explained(self.saving.look_at_node(name).await)?);
+            saved = with_node(saved, node, raw);
+        }
+        if let Some(host) = scene.member(self.options).and_then(|member| member.hosts.first()) {
+            saved
+                .api_server_flags
+                .entry("advertise-address".to_owned())
+                .or_insert_with(|| host.clone());
+        }
+        if let Some(machine) = scene.read_machine() {
+            saved.machine_id.clone_from(&machine.id);
+        }
+        let saved = Saved {
+            version: VERSION,
+            address: self.host(scene).address().to_owned(),
+            is_control_plane: scene.is_control_plane(self.options),
+            ..saved
+        };
+        // First, because a folder with only the Node would hide the files of an earlier backup.
+        backup.save_file(
+            &format!("machines/{name}.json"),
+            format!("{:#}\n", json!(saved)).as_bytes(),
+        )?;
+        if let Some((node, raw)) = object {
+            self.saving
+                .node(&node, &raw)
+                .await
+                .map_err(|reply| Error::failed(reply.text()))?;
+        }
+        let folder = backup.folder().display().to_string();
+        if self.report.borrow_mut().backup.replace(folder.clone()).is_none() {
+            self.ui
+                .note(&format!("the backup can contain private keys; it is in {folder}"));
+        }
+        Ok(saved)
+    }
+}
+
+/// `--delete` saves only the Node.
+fn read(folder: &Path, name: &str) -> Result<Option<Saved>> {
+    let own = folder.join(format!("machines/{name}.json"));
+    let mut raw = folder.join(RAW).read_dir().into_iter().flatten().flatten();
+    let raw = raw.find(|file| {
+        file.file_name()
+            .to_string_lossy()
+            .split_once("-node-")
+            .is_some_and(|(number, rest)| number.parse::<u32>().is_ok() && rest == format!("{name}.json"))
+    });
+    let Some(file) = own.exists().then(|| own.clone()).or(raw.map(|file| file.path())) else {
+        return Ok(None);
+    };
+    backup::check_folder(folder)?;
+    let invalid = |why: &dyn std::fmt::Display| {
+        Error::failed(format!("cannot use the backup {}", file.display()))
+            .caused_by(why)
+            .hint("correct it, or move its folder aside")
+    };
+    let value: Value = input::documents(&backup::read_file(&file)?)
+        .map_err(|why| invalid(&why))?
+        .pop()
+        .unwrap_or_default();
+    match file == own {
+        true if value["version"] != VERSION => Err(invalid(&format!("its version is not {VERSION}"))),
+        true => serde_json::from_value(value).map(Some).map_err(|why| invalid(&why)),
+        false => Ok(Some(with_node(
+            Saved::default(),
+            &serde_json::from_value(value.clone()).map_err(|why| invalid(&why))?,
+            &value,
+        ))),
+    }
+}
+
+/// Without what evacuations and the controllers of Kubernetes have set.
+fn with_node(saved: Saved, node: &core::Node, raw: &Value) -> Saved {
+    let (known, spec) = (Node::from(node.clone()), node.spec.clone().unwrap_or_default());
+    let is_set_by_hand = |taint: &core::Taint| {
+        !taint.key.starts_with("node.kubernetes.io/") && !taint.key.starts_with("node.cloudprovider.")
+    };
+    Saved {
+        machine_id: known.machine_id,
+        address: known.ssh,
+        is_control_plane: known.is_control_plane,
+        labels: serde_json::from_value(undone(node, raw)["metadata"]["labels"].take()).unwrap_or_default(),
+        taints: spec.taints.into_iter().flatten().filter(is_set_by_hand).collect(),
+        provider_id: spec.provider_id,
+        ..saved
+    }
+}

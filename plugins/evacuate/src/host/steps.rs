@@ -1,0 +1,188 @@
+//! Makes the steps of one node.
+
+use etcd_status::Operation as EtcdOperation;
+use upkeep::{Error, Result, output::Format};
+
+use super::{Job, Work, decide::Step, facts::Scene, machine, report};
+use crate::{drive::removal::remove, rules::options::Options};
+
+impl Work<'_> {
+    /// Makes steps until one is not wanted.
+    pub(super) async fn advance(&self, job: &mut Job, is_wanted: fn(Step) -> bool) -> Result<()> {
+        while let Some(&step) = job.next.steps.first() {
+            if step.is_checked() && !job.is_fresh {
+                self.decide_again(job).await?;
+                continue;
+            }
+            if !is_wanted(step) {
+                break;
+            }
+            self.has_begun.set(true);
+            self.make(step, &mut job.scene).await?;
+            self.report.borrow_mut().finish(&self.case(&job.scene, &job.done), step);
+            if let Some(result) = report::result(step) {
+                self.ui.data(&format!("node/{} {result}", job.scene.name));
+            }
+            job.done.push(job.next.steps.remove(0));
+            job.is_fresh = false;
+        }
+        Ok(())
+    }
+
+    async fn decide_again(&self, job: &mut Job) -> Result<()> {
+        let name = &job.scene.name;
+        let (scene, next) = self
+            .patiently(name, async || {
+                let scene = self.look_again(&job.scene).await?;
+                let next = self.case(&scene, &job.done).next()?;
+                Ok((scene, next))
+            })
+            .await?;
+        let identity = |scene: &Scene| {
+            (
+                scene.node.as_ref().map(|node| node.uid.clone()),
+                scene.read_machine().map(|machine| machine.id.clone()),
+            )
+        };
+        let is_new = |step: &Step| step.needs_consent() && !job.confirmed.contains(step);
+        let is_uncordoned =
+            job.done.contains(&Step::Drain) && scene.node.as_ref().is_some_and(|node| !node.is_cordoned);
+        if identity(&scene) != identity(&job.scene) || next.steps.iter().any(is_new) || is_uncordoned {
+            return Err(Error::refused(format!(
+                "node/{name} was uncordoned or changed by others since the preview"
+            ))
+            .hint("re-run to see the new steps"));
+        }
+        next.warnings
+            .iter()
+            .filter(|_| self.options.operation.cuts_power())
+            .for_each(|text| self.warn(format!("node/{name}: {text}")));
+        (job.scene, job.next, job.is_fresh) = (scene, next, true);
+        Ok(())
+    }
+
+    async fn make(&self, step: Step, scene: &mut Scene) -> Result<()> {
+        let live = self.ui.live();
+        if step.is_checked() {
+            live.set(&format!(
+                "{}: {}",
+                scene.name,
+                report::planned(&self.case(scene, &[]), step)
+            ));
+        }
+        match step {
+            // The callers make these.
+            Step::Drain | Step::PruneImages => {}
+            Step::Save => scene.saved = Some(self.save(scene).await?),
+            Step::Snapshot => self.snapshot(scene).await?,
+            Step::BeforeReboot => drop(
+                self.act(
+                    scene,
+                    &["run_command"],
+                    self.options.before_reboot.as_deref().unwrap_or_default().as_bytes(),
+                )
+                .await?,
+            ),
+            Step::MoveLeader => self.operate(scene, EtcdOperation::MoveLeader(None)).await?,
+            Step::Reboot => scene.reboot = Some(self.request(scene, "reboot").await?),
+            Step::Shutdown => scene.reboot = Some(self.request(scene, "poweroff").await?),
+            Step::AwaitBoot => self.await_boot(scene).await?,
+            Step::AwaitOff => self.await_off(scene).await?,
+            Step::RemoveMember => self.remove_member(scene).await?,
+            Step::Reset => self.reset(scene).await?,
+            Step::CleanNetwork => self.clean_network(scene).await?,
+            Step::Join => self.join(scene).await?,
+            Step::AwaitJoin => self.await_join(scene).await?,
+            Step::Uncordon => {
+                self.patiently(&scene.name, async || self.uncordon(&scene.name).await)
+                    .await?
+            }
+            Step::Finish => drop(self.act(scene, &["finish"], b"").await?),
+            Step::DeleteNode => self.delete_node(scene).await?,
+        }
+        Ok(())
+    }
+
+    /// Runs a function of `act.sh` on the machine that was read.
+    pub(super) async fn act(&self, scene: &Scene, words: &[&str], data: &[u8]) -> Result<Vec<u8>> {
+        let case = self.case(scene, &[]);
+        Ok(machine::act(
+            &self.host(scene),
+            &case.identified()?.id,
+            words,
+            data,
+            self.options.limit,
+        )
+        .await?)
+    }
+
+    async fn remove_member(&self, scene: &Scene) -> Result<()> {
+        let Some(member) = scene.member(self.options) else {
+            return Ok(());
+        };
+        self.operate(scene, EtcdOperation::Remove(member.id.clone())).await
+    }
+
+    /// Data of etcd are deleted only if a member list without this node was just read.
+    async fn reset(&self, scene: &Scene) -> Result<()> {
+        let case = self.case(scene, &[]);
+        let machine = case.identified()?;
+        if let Some(member) = scene.member(self.options) {
+            return Err(Error::failed(format!(
+                "etcd still has the member {} on node/{}",
+                member.name, scene.name
+            )));
+        }
+        let data = if scene.etcd.is_some() {
+            machine.etcd_folder.as_str()
+        } else {
+            ""
+        };
+        self.act(scene, &["reset", &machine.socket, data], b"").await.map(drop)
+    }
+
+    async fn clean_network(&self, scene: &Scene) -> Result<()> {
+        let unsure = upkeep_cni::act::reset::clean(
+            self.connection,
+            &self.host(scene),
+            self.saving.backup().await?,
+            &self.ui,
+        )
+        .await?;
+        if unsure.is_empty() {
+            self.ui.data(&format!("node/{} network cleaned", scene.name));
+        }
+        unsure.into_iter().for_each(|reason| {
+            self.warn(format!(
+                "node/{} may keep parts of the pod network until its next boot: {}",
+                scene.name, reason.text
+            ))
+        });
+        Ok(())
+    }
+
+    /// The cordon of another evacuation or user stays.
+    async fn uncordon(&self, name: &str) -> Result<()> {
+        if self.node(name).await?.reason.as_ref() != Some(&self.options.reason) {
+            self.ui.note(&format!("node/{name} stays cordoned, as it was before"));
+            return Ok(());
+        }
+        let options = Options {
+            names: vec![name.to_owned()],
+            selector: None,
+            format: Format::Table,
+            ..self.drain.clone()
+        };
+        crate::restore(self.connection, &options, &self.ui).await.map(drop)
+    }
+
+    async fn delete_node(&self, scene: &Scene) -> Result<()> {
+        let Some(node) = &scene.node else { return Ok(()) };
+        let failed = |why: String| Error::failed(format!("cannot delete node/{}", node.name)).caused_by(why);
+        remove(&self.lists, &self.saving, &node.name, &node.uid)
+            .await
+            .map_err(|reply| failed(reply.text()))?;
+        self.ui.data(&format!("node {:?} deleted", node.name));
+        Ok(())
+    }
+}

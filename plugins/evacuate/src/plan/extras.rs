@@ -1,0 +1,69 @@
+//! What `--velero` and the work on machines add to a plan.
+
+use std::collections::BTreeSet;
+
+use upkeep::{
+    Error, Result,
+    args::DryRun,
+    report::{Finding, Severity},
+    ui::Ui,
+    velero::VeleroArgs,
+};
+
+use super::Plan;
+use crate::{
+    confirm,
+    render::{self, document},
+    time::{BACKUP, READING},
+};
+
+impl Plan {
+    /// Drops findings whose cause the caller handles itself, and returns the warnings that are left.
+    pub(crate) fn waive(&mut self, ids: &[&str]) -> Vec<String> {
+        self.preview.findings.retain(|finding| !ids.contains(&finding.id));
+        let warnings = self
+            .findings()
+            .iter()
+            .filter(|finding| finding.severity == Severity::Warning);
+        warnings.map(render::sentence).collect()
+    }
+
+    /// Shows the dangers of the flags, for a caller that asks only one question.
+    pub(crate) fn dangers(&self, ui: &Ui) -> Vec<String> {
+        let options = &self.settings.options;
+        confirm::warn(ui, options, &self.facts, &self.preview);
+        confirm::questions(options, &self.preview)
+            .filter(|(flag, _)| *flag != "--delete")
+            .map(|(_, text)| text)
+            .collect()
+    }
+
+    /// `--velero`: the backup follows the questions, and precedes the first change.
+    pub(crate) async fn back_up(&mut self, velero: &VeleroArgs, ui: &Ui) -> Result<()> {
+        if velero.velero.is_none() || self.check(ui).is_err() {
+            return Ok(());
+        }
+        let options = &self.settings.options;
+        let report = |error: &Error| {
+            drop(
+                document::of_preview(&self.preview, options.dry_run.name(), "failed", error.exit())
+                    .print(ui, options.format),
+            )
+        };
+        let namespaces: BTreeSet<String> = self.pods().into_iter().filter_map(|pod| pod.namespace).collect();
+        let planned = self
+            .time
+            .within(READING, velero.plan(&self.driver.connection, &namespaces, ui))
+            .await
+            .inspect_err(report)?;
+        if let Some(backup) = planned.filter(|_| options.dry_run == DryRun::None) {
+            self.confirm(ui).await?;
+            let name = self.time.within(BACKUP, backup.run(ui)).await.inspect_err(report)?;
+            self.preview.findings.push(Finding::info(
+                "velero-backup",
+                format!("backup.velero.io/{name} completed"),
+            ));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,121 @@
+//! Removes the pod network from a machine after `kubeadm reset`.
+
+use std::{cell::Cell, slice, time::Duration};
+
+use tokio::sync::{OnceCell, Semaphore};
+use upkeep::{
+    Error, Result,
+    backup::Backup,
+    client::Connection,
+    ssh::{Host, Script},
+    ui::Ui,
+};
+
+use super::{Cleaner, STEP, node};
+use crate::{
+    catalogue::Catalogue,
+    decide::{
+        claim::blocks,
+        removal::{Removal, outcome::Reason},
+        reset,
+        target::Mode,
+    },
+    facts::Local,
+    gather,
+};
+
+const READING: Duration = Duration::from_secs(60);
+
+const IPVS: Script = Script::new(concat!(
+    include_str!("../gather/node/common.sh"),
+    "ipvsadm -S -n && sets=$(ipset list -n) || exit\n",
+    "for set in $sets; do case $set in KUBE-*NODE-PORT-*) ipset save \"$set\" || exit ;; esac; done"
+));
+
+/// Returns what could not be read or judged, and may still be there.
+///
+/// # Errors
+/// The machine cannot be read, or something of the pod network is left.
+pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &Ui) -> Result<Vec<Reason>> {
+    let usual = Catalogue::built_in()?;
+    let (patterns, mut cluster) = (usual.files(), gather::cluster::read(connection, &usual).await);
+    let mut unsure: Vec<Reason> = Vec::new();
+    // The bridge is free only after the sandboxes are removed.
+    for name in ["network", "bridge"] {
+        node::idle(host, STEP, ui).await?;
+        let (machine, _) = gather::node::read_with_output(host, &patterns, READING).await;
+        cluster
+            .ranges
+            .extend(blocks(slice::from_ref(&machine), &cluster, &usual));
+        let local = machine.local?;
+        let catalogue = reset::catalogue(&usual, &local);
+        let target = reset::target(&catalogue).ok_or_else(|| Error::failed("the catalogue lacks kube-proxy"))?;
+        let removal = Removal {
+            catalogue: &catalogue,
+            cluster: &cluster,
+            target: &target,
+            mode: Mode::Reset,
+        };
+        let plan = removal.on(host.node(), &local);
+        if plan.refusals.is_empty()
+            && let Err(error) = delete_ipvs(host, &local).await
+        {
+            unsure.push(
+                Reason::new(format!(
+                    "the IPVS services of kube-proxy stay: {}",
+                    Reason::from(error).text
+                ))
+                .hint("they end with the next reboot"),
+            );
+        }
+        let cleaner = Cleaner {
+            removal: &removal,
+            patterns: &patterns,
+            limit: READING,
+            backup,
+            unconfirmed: Semaphore::new(1),
+            api: None,
+            was_ready: OnceCell::new(),
+            signal: &Cell::new(None),
+            ui,
+            at: &|_, _| (),
+        };
+        let outcome = cleaner
+            .clean(host, &plan, &format!("{}.{name}", host.node()), None)
+            .await;
+        if !outcome.left.is_empty() {
+            let left: Vec<String> = outcome
+                .left
+                .iter()
+                .map(|(kind, count)| format!("{kind}: {count}"))
+                .collect();
+            let error = Error::failed(format!(
+                "node/{} still has parts of the pod network ({})",
+                host.node(),
+                left.join(", ")
+            ));
+            return Err(outcome
+                .reasons
+                .into_iter()
+                .fold(error, |error, reason| error.caused_by(reason.text).hint(reason.hint)));
+        }
+        unsure.extend(outcome.reasons);
+        if plan.sandboxes.is_empty() {
+            break;
+        }
+    }
+    Ok(unsure)
+}
+
+/// Before the link and the sets that show whose they are.
+async fn delete_ipvs(host: &Host, local: &Local) -> Result<()> {
+    if local.links.iter().all(|link| link.name != reset::IPVS_LINK) {
+        return Ok(());
+    }
+    let saved = host.succeed(IPVS, b"", READING).await?;
+    let batch = reset::ipvs(local, &String::from_utf8_lossy(&saved));
+    node::apply(host, batch.as_slice(), STEP)
+        .await?
+        .pop()
+        .map_or(Ok(()), |failure| Err(Error::failed(failure.said)))
+}

@@ -1,0 +1,233 @@
+//! `--velero`: a Backup of the affected namespaces before the first change.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use kube::{
+    Api, ResourceExt as _,
+    api::{ApiResource, DynamicObject, GroupVersionKind, PostParams},
+};
+use serde::Deserialize;
+use serde_json::json;
+
+use crate::{
+    Error, Exit, Result,
+    args::{is_subdomain, parse_duration},
+    client::Connection,
+    error::{is_transient, status},
+    ui::{Ui, command, command_on, escape, human_duration, list, target_flags},
+};
+
+const LIMIT: Duration = Duration::from_secs(1_800);
+/// Velero writes its progress once a second.
+const POLL: Duration = Duration::from_millis(500);
+
+/// The flags for a backup with Velero.
+#[derive(clap::Args, Debug, Clone, Default, PartialEq, Eq)]
+pub struct VeleroArgs {
+    /// First back up the namespaces of the affected pods with Velero, which runs in this namespace (default: velero)
+    #[arg(long, value_name = "NAMESPACE", num_args = 0..=1, require_equals = true, default_missing_value = "velero", value_parser = namespace)]
+    pub velero: Option<String>,
+
+    /// Time limit for that backup; 0 means no limit [default: 30m]
+    #[arg(long, value_name = "DURATION", requires = "velero", value_parser = parse_duration, hide_short_help = true)]
+    pub velero_timeout: Option<Duration>,
+}
+
+fn namespace(text: &str) -> std::result::Result<String, &'static str> {
+    match text {
+        "true" | "false" => Err("use --velero without a value, or leave it out"),
+        _ if is_subdomain(text) => Ok(text.to_owned()),
+        _ => Err("expected the namespace of the Velero server"),
+    }
+}
+
+/// A Backup that the API server would accept.
+pub struct Planned<'a> {
+    connection: &'a Connection,
+    api: Api<DynamicObject>,
+    backup: DynamicObject,
+    namespace: &'a str,
+    limit: Duration,
+}
+
+impl VeleroArgs {
+    /// Checks that a Backup can be created, and says what it will contain. Nothing if none is wanted or needed.
+    ///
+    /// # Errors
+    /// Velero is not installed, or the user may not create Backups.
+    pub async fn plan<'a>(
+        &'a self,
+        connection: &'a Connection,
+        namespaces: &BTreeSet<String>,
+        ui: &Ui,
+    ) -> Result<Option<Planned<'a>>> {
+        let Some(namespace) = self.velero.as_deref() else {
+            return Ok(None);
+        };
+        // For Velero, an empty list means all namespaces.
+        if namespaces.is_empty() {
+            ui.note("no pod is affected, so Velero makes no backup");
+            return Ok(None);
+        }
+        let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("velero.io", "v1", "Backup"));
+        let mut backup = DynamicObject::new("", &resource).data(json!({"spec": {"includedNamespaces": namespaces}}));
+        backup.metadata.generate_name = Some(format!("{}-", connection.agent.name));
+        let api: Api<DynamicObject> = Api::namespaced_with(connection.client.clone(), namespace, &resource);
+        let dry_run = PostParams {
+            dry_run: true,
+            ..PostParams::default()
+        };
+        api.create(&dry_run, &backup)
+            .await
+            .map_err(|error| match status(&error).map(|status| status.code) {
+                Some(404) => Error::refused(format!(
+                    "Velero is not installed in namespace {namespace}; nothing was changed"
+                ))
+                .hint("install it, or name its namespace with --velero=NAMESPACE"),
+                Some(403) => connection
+                    .explain(&error)
+                    .hint("ask for the Role kubectl-velero-backup"),
+                _ => connection.explain(&error),
+            })?;
+        ui.note(&format!(
+            "Velero first backs up these namespaces: {}",
+            escape(&list(namespaces, 10))
+        ));
+        let limit = Some(self.velero_timeout.unwrap_or(LIMIT))
+            .filter(|limit| !limit.is_zero())
+            .unwrap_or(Duration::MAX);
+        Ok(Some(Planned {
+            connection,
+            api,
+            backup,
+            namespace,
+            limit,
+        }))
+    }
+}
+
+impl Planned<'_> {
+    /// Creates the Backup and waits for it. Returns its name.
+    ///
+    /// # Errors
+    /// It is not Completed in time.
+    pub async fn run(&self, ui: &Ui) -> Result<String> {
+        let created = self.api.create(&PostParams::default(), &self.backup).await;
+        let name = created.map_err(|error| self.connection.explain(&error))?.name_any();
+        let mut last = Status::default();
+        let ended = tokio::time::timeout(self.limit, self.follow(&name, &mut last, ui)).await;
+        let describe = command_on("kubectl describe", "backup.velero.io", &name, Some(self.namespace), &[]);
+        let error = |exit: Exit, what: String| {
+            Error::new(
+                exit,
+                format!("the Velero backup {name} {what}; nothing else was changed"),
+            )
+            .hint(format!("for details, run '{describe}'"))
+        };
+        let Ok(ended) = ended else {
+            return Err(error(
+                Exit::Deadline,
+                format!("did not complete in {}", human_duration(self.limit)),
+            )
+            .caused_by(last.text())
+            .hint("check that the Velero server runs, or raise --velero-timeout"));
+        };
+        ended?;
+        if last.phase != "Completed" {
+            let reasons = last.validation_errors.iter().flatten().chain([&last.failure_reason]);
+            return Err(reasons.fold(error(Exit::Failed, format!("is {}", last.phase)), Error::caused_by));
+        }
+        ui.status(&format!(
+            "backup.velero.io/{name} completed: {} objects",
+            last.progress.items_backed_up
+        ));
+        if last.warnings > 0 {
+            ui.warning(&format!("Velero has logged warnings about it: {}", last.warnings));
+        }
+        ui.hint(&restore_hint(&name, self.namespace, &target_flags()));
+        Ok(name)
+    }
+
+    async fn follow(&self, name: &str, last: &mut Status, ui: &Ui) -> Result<()> {
+        let (live, mut shown) = (ui.live(), None);
+        while !last.has_ended() {
+            let line = format!("backup.velero.io/{name}: {}", escape(&last.text()));
+            live.set(&line);
+            if !live.is_shown() && shown.replace(last.phase.clone()).as_ref() != Some(&last.phase) {
+                ui.status(&line);
+            }
+            tokio::time::sleep(POLL).await;
+            match self.api.get(name).await {
+                Ok(backup) => *last = Status::deserialize(&backup.data["status"]).unwrap_or_default(),
+                Err(error) if is_transient(&error) => {}
+                Err(error) => return Err(self.connection.explain(&error)),
+            }
+        }
+        Ok(())
+    }
+}
+
+/// `velero` has only two of the flags with which kubectl chooses a cluster.
+fn restore_hint(name: &str, namespace: &str, target: &[String]) -> String {
+    let mut flags: Vec<String> = target
+        .iter()
+        .map(|flag| flag.replacen("--context=", "--kubecontext=", 1))
+        .collect();
+    let mut text = "to restore it";
+    if !flags.iter().all(|flag| flag.starts_with("--kube")) {
+        (text, flags) = (
+            "to restore it, with a kubeconfig of this cluster as FILE",
+            vec!["--kubeconfig=FILE".to_owned()],
+        );
+    }
+    let words = ["--from-backup", name, "-n", namespace]
+        .into_iter()
+        .chain(flags.iter().map(String::as_str));
+    format!("{text}: '{}'", command("velero restore create", words))
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Status {
+    phase: String,
+    progress: Progress,
+    warnings: u64,
+    failure_reason: String,
+    validation_errors: Option<Vec<String>>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Progress {
+    items_backed_up: u64,
+    total_items: u64,
+}
+
+impl Status {
+    /// A phase such as `FinalizingPartiallyFailed` can only end in a failure.
+    fn has_ended(&self) -> bool {
+        matches!(self.phase.as_str(), "Completed" | "Deleting") || self.phase.contains("Failed")
+    }
+
+    fn text(&self) -> String {
+        match self.phase.as_str() {
+            "" | "New" => "Velero has not started it".to_owned(),
+            phase => format!(
+                "{phase} ({}/{} objects)",
+                self.progress.items_backed_up, self.progress.total_items
+            ),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_restore_never_goes_to_another_cluster() {
+        let hint = |flag: &str| restore_hint("b", "velero", &[flag.to_owned()]);
+        assert!(hint("--context=prod").ends_with("-n velero --kubecontext=prod'"));
+        assert!(hint("--server=https://prod").ends_with("-n velero --kubeconfig=FILE'"));
+    }
+}

@@ -1,0 +1,56 @@
+//! What an operator has on such a cluster: SSH to its hosts, and a workload.
+
+use serde_json::{Value, json};
+
+use super::Kubeadm;
+use crate::{DEFAULT_TIMEOUT, wait_for};
+
+impl Kubeadm {
+    /// The flags with which a plugin logs in as root.
+    pub fn ssh_flags(&self) -> Vec<String> {
+        vec![
+            "--ssh-user=root".to_owned(),
+            format!("--ssh-identity={}", self.ssh_key().display()),
+            "--ssh-option=StrictHostKeyChecking=accept-new".to_owned(),
+            format!("--ssh-option=UserKnownHostsFile={}/known_hosts", self.dir().display()),
+        ]
+    }
+
+    /// `kubectl get WORDS`, as soon as an API server answers. Null if it does not exist.
+    pub fn get(&self, words: &str) -> Value {
+        let line = format!("get {words} -o json --ignore-not-found --request-timeout=5s");
+        let output = wait_for(&line, DEFAULT_TIMEOUT, || {
+            Some(self.kubectl(&line.split(' ').collect::<Vec<&str>>())).filter(|output| output.status.success())
+        });
+        serde_json::from_slice(&output.stdout).unwrap_or_default()
+    }
+
+    /// Starts four pods of `web`, which tolerate the control plane. Their budget keeps three.
+    pub fn run_web(&self) {
+        let image = self.host(1).read(&[
+            "sh",
+            "-c",
+            "grep sandbox /etc/containerd/config.toml | cut -d '\"' -f 2",
+        ]);
+        let (metadata, labels) = (json!({"name": "web", "namespace": "default"}), json!({"app": "web"}));
+        let pod = json!({"tolerations": [{"key": "node-role.kubernetes.io/control-plane"}],
+            "containers": [{"name": "app", "image": image.trim()}]});
+        let spec = json!({"replicas": 4, "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": pod}});
+        let budget = json!({"minAvailable": 3, "selector": {"matchLabels": labels}});
+        for (version, kind, spec) in [
+            ("apps/v1", "Deployment", spec),
+            ("policy/v1", "PodDisruptionBudget", budget),
+        ] {
+            self.apply(&json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec}).to_string());
+        }
+        self.wait_web();
+    }
+
+    /// Waits until all pods of `web` are Ready.
+    pub fn wait_web(&self) {
+        wait_for("the pods of web", DEFAULT_TIMEOUT, || {
+            (self.get("pdb/web")["status"]["disruptionsAllowed"] == 1).then_some(())
+        });
+    }
+}
