@@ -120,6 +120,24 @@ fn w_3_4_by_metrics_alone() {
     full_by_metrics_alone("etcd-3.4");
 }
 
+/// The metrics of the followers do not have it.
+#[test]
+fn a_voter_that_never_started_is_found_by_metrics_alone() {
+    let stacked = Stacked::over(Etcd::start(&["etcd-3.5"; 3]));
+    stacked.etcd.wait_healthy();
+    stacked.etcd.lead(2);
+    let reader = stacked.cluster.user_with_roles("reader", &["etcd-status-look"]);
+    stacked.etcd.add_unstarted();
+    through(&stacked, &[])
+        .expect(1)
+        .says("AT RISK 3/4")
+        .says_nothing_of("Unchecked: member list");
+    as_user(&reader, &[])
+        .expect(1)
+        .says("3/4")
+        .says("Unchecked: member list");
+}
+
 fn full_by_metrics_alone(release: &str) {
     let small = ["--quota-backend-bytes=16777216"];
     let stacked = Stacked::over(Etcd::with(&[release; 3], &small));

@@ -68,7 +68,15 @@ impl Cluster {
     }
 
     fn merge(&mut self, other: Self) {
-        if (other.source, other.term) > (self.source, self.term) {
+        // Only the leader sends to a member that never started, so only its metrics have it.
+        let rank = |cluster: &Self| {
+            (
+                cluster.source,
+                cluster.term,
+                cluster.source == Source::Metrics && !cluster.leaders.is_empty(),
+            )
+        };
+        if rank(&other) > rank(self) {
             self.members = other.members;
             self.source = other.source;
         }

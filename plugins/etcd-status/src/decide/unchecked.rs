@@ -8,7 +8,7 @@ use crate::facts::{Facts, Sample};
 /// A part of the checks that did not run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Unchecked {
-    /// `metrics`, `quota`, `flags`, `server certificates`, `peer certificates`.
+    /// `metrics`, `member list`, `quota`, `flags`, `server certificates`, `peer certificates`.
     pub what: &'static str,
     /// The members that it was not read from.
     pub members: Vec<String>,
@@ -29,6 +29,7 @@ pub fn all(facts: &Facts, rows: &[Row]) -> Vec<Unchecked> {
         let vars = samples().find_map(Sample::vars);
         for (what, is_read) in [
             ("metrics", samples().any(|sample| sample.metrics().is_some())),
+            ("member list", !facts.lacks_member_list()),
             ("quota", row.quota.is_some()),
             (
                 "flags",

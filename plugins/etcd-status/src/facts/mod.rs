@@ -65,6 +65,13 @@ impl Facts {
         listed.iter().chain(other).collect()
     }
 
+    /// Whether only metrics from before etcd 3.6 show the members. They lack one that has never been in contact.
+    pub(crate) fn lacks_member_list(&self) -> bool {
+        let mut metrics = self.samples.iter().filter_map(Sample::metrics);
+        self.samples.iter().all(|sample| sample.local_list().is_none())
+            && metrics.any(|metrics| metrics.version.is_some_and(|version| version.minor() < (3, 6)))
+    }
+
     /// The zone of a pod's node.
     pub fn zone(&self, pod: &Pod) -> Option<String> {
         let nodes = self.kubernetes.as_ref()?.control_planes.as_ref().ok()?;

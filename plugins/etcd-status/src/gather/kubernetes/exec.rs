@@ -1,4 +1,4 @@
-//! etcdctl in an etcd pod, which has the certificates. The status needs it only if the names of some members are unknown:
+//! etcdctl in an etcd pod, which has the certificates. The status needs it only if members or their names are unknown:
 //! metrics contain no names, and a failed member returns none.
 
 use std::{collections::BTreeSet, time::Duration};
@@ -22,7 +22,7 @@ pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Fact
     let is_nameless = metrics
         .flat_map(|metrics| metrics.known())
         .any(|id| !answered.contains(&id));
-    if !(is_nameless || always) || facts.samples.iter().any(has_list) {
+    if !(is_nameless || always || facts.lacks_member_list()) || facts.samples.iter().any(has_list) {
         return;
     }
     // A healthy member has the latest list.
