@@ -201,11 +201,75 @@ fn help_of_all_flags() {
               - yaml: One YAML document
               - name: One `kind/name` per line
 
+          --velero[=<NAMESPACE>]
+              First back up the namespaces of the affected pods with Velero, which runs in this
+              namespace (default: velero)
+
+          --velero-timeout <DURATION>
+              Time limit for that backup; 0 means no limit [default: 30m]
+
       -h, --help
               Print help (see a summary with '-h')
 
       -V, --version
               Print version
+
+    Machine options (by SSH, as root):
+          --reboot[=<BOOL>]
+              Empty each node, reboot it, wait until it works, and uncordon it
+
+          --shutdown[=<BOOL>]
+              Empty each node and power it off; it stays cordoned
+
+          --reset[=<BOOL>]
+              Remove a kubeadm node from the cluster and from etcd, and reset its machine
+
+          --rejoin[=<BOOL>]
+              Join the machine of a deleted or broken kubeadm node again
+
+          --prune-images[=<BOOL>]
+              Remove unused container images; no pod is evicted
+
+          --if-needed[=<BOOL>]
+              With --reboot: only nodes whose system asks for a reboot
+
+          --before-reboot <COMMAND>
+              Run this shell command on the empty node before it reboots or shuts down
+
+          --gate <COMMAND>
+              Between nodes, repeat this local shell command until it succeeds
+
+          --control-plane[=<BOOL>]
+              With --rejoin: join as a control plane node, if the cluster no longer shows the role
+
+          --keep-image <PATTERN>
+              With --prune-images: keep images with such a name, where * is any text; can be repeated
+
+          --ignore-preflight-errors <CHECK>
+              Continue although these checks fail: Swap, Services, Mounts, or a check of kubeadm join
+
+          --step-timeout <DURATION>
+              Time limit for each step after the drain, such as the return of a node [default: 15m]
+
+    SSH options:
+          --ssh-user <USER>
+              Log in to nodes as this user instead of the user that ssh would choose
+
+          --ssh-port <PORT>
+              Connect to this port of nodes instead of the port that ssh would choose
+
+          --ssh-identity <FILE>
+              Log in with this private key
+
+          --ssh-option <KEY=VALUE>
+              Set this option of ssh_config, such as ProxyJump=bastion; can be repeated
+
+          --ssh-host <NODE=ADDRESS>
+              Connect to this address of a node instead of the address in the cluster; can be repeated
+
+          --sudo
+              Run commands on nodes as root, with sudo. Asks once for its password, or runs
+              $SUDO_ASKPASS
 
     Cluster options:
           --kubeconfig <FILE>
@@ -295,6 +359,16 @@ fn help_of_all_flags() {
 
       # Empty a node and delete it from the cluster
       kubectl evacuate node1 --delete
+
+      # Reboot the nodes of a pool that need it, one after another
+      kubectl evacuate -l pool=a --reboot --if-needed --sudo
+
+      # Remove a kubeadm node from the cluster; join it again
+      kubectl evacuate node1 --reset --sudo
+      kubectl evacuate node1 --rejoin --sudo
+
+      # Remove unused images; no pod is evicted
+      kubectl evacuate node1 --prune-images --sudo
 
       # Let running Jobs finish, for up to an hour; evict all other pods at once
       kubectl evacuate node1 --wait-jobs=1h

@@ -79,6 +79,12 @@ impl Error {
         self
     }
 
+    /// Changes only the sentence.
+    pub fn reworded(mut self, change: impl FnOnce(String) -> String) -> Self {
+        self.headline = format!("{PREFIX}{}", change(self.to_string()));
+        self
+    }
+
     /// Changes only the exit code.
     pub fn with_exit(mut self, exit: Exit) -> Self {
         self.exit = exit;

@@ -1,7 +1,7 @@
 //! What is refused before SSH connects.
 
 use serde_json::json;
-use testsupport::{Cluster, Node};
+use testsupport::{Cluster, Options};
 
 use crate::kit::{command, evacuate, run};
 
@@ -32,9 +32,13 @@ fn other_distributions_get_their_own_command() {
     if !testsupport::Hosts::can_run() {
         return;
     }
-    let cluster = Cluster::shared();
-    let ns = cluster.namespace("distributions");
-    let node = ns.node(Node::new("distributions-a").dead());
+    let cluster = &Cluster::start(Options {
+        kwok: false,
+        controller_manager: false,
+        scheduler: false,
+        ..Options::default()
+    });
+    cluster.create(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node1"}}));
     for (version, system, text) in [
         ("v1.30.1", "", "kubeadm has not created this cluster"),
         ("v1.30.1+k3s1", "", "'k3s-agent-uninstall.sh'"),
@@ -44,13 +48,13 @@ fn other_distributions_get_their_own_command() {
         cluster.patch_status(
             "v1/Node",
             "",
-            &node,
+            "node1",
             json!({"status": {"nodeInfo": {"kubeletVersion": version, "osImage": system}}}),
         );
         let mut reset = command(
             cluster,
             &[
-                &node,
+                "node1",
                 "--reset",
                 "--yes",
                 "-o",

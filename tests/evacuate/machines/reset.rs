@@ -37,7 +37,7 @@ fn a_worker_leaves_and_joins_again() {
     deleted_without_a_reset(&site, &worker);
 
     site.kubectl("label node/w1 node-role.kubernetes.io/db=");
-    site.kubectl("taint node/w1 db=only:PreferNoSchedule");
+    site.kubectl("taint node w1 db=only:PreferNoSchedule");
     sh(&worker, &format!("{FOREIGN}\n{FLANNEL}"));
     let before = sh(&worker, STATE);
     let is_foreign = |line: &&str| {
@@ -229,4 +229,9 @@ fn control_plane_nodes_leave_and_join_again() {
         .expect(0)
         .says("member/cp3 removed");
     assert!(site.node("cp3").is_null() && !members(&site).contains("cp3"));
+
+    site.run("cp2 --reboot --yes")
+        .expect(0)
+        .says("no quorum until this node returns");
+    site.assert_serves("cp2");
 }

@@ -9,7 +9,7 @@ use crate::{Cluster, DEFAULT_TIMEOUT, Hosts, Live, Ran, binaries, uplink, wait_f
 
 const SERVERS: &str = "export AWS_EC2_METADATA_DISABLED=true AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
 gofakes3 -backend=memory -host=127.0.0.1:9000 -initialbucket=backups -quiet &
-exec velero server --kubeconfig=/root/velero.conf --plugin-dir=/root/plugins --store-validation-frequency=2s";
+KUBECONFIG=/root/velero.conf exec velero server --plugin-dir=/root/plugins --store-validation-frequency=2s";
 
 /// A server in the namespace `velero`. Dropping this stops it.
 pub struct Velero {

@@ -1,38 +1,18 @@
 //! `kubeadm join` with a token of its own.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use jiff::{SignedDuration, Timestamp};
-use k8s_openapi::api::core::v1::{Node, NodeSpec, Secret};
-use kube::{
-    Api,
-    api::{DeleteParams, ObjectMeta},
-};
-use ring::{digest, rand};
+use k8s_openapi::api::core::v1::{Node, NodeSpec};
+use kube::{Api, api::ObjectMeta};
 use serde_json::json;
-use upkeep::{Error, Result, ui::list};
+use upkeep::{Error, Result, ssh::HostError, ui::list};
 
 use super::{
     Work,
     decide::join::shared_files,
     facts::{Saved, Scene},
-    records::is_missing,
+    machine,
 };
 use crate::{drive::patch::post_params, facts::Ready};
-
-/// kubeadm itself gives up earlier. It matters only if this program is killed.
-const LIFETIME: SignedDuration = SignedDuration::from_mins(15);
-
-fn token_text(bytes: &[u8]) -> String {
-    bytes
-        .iter()
-        .filter_map(|byte| char::from_digit(u32::from(byte % 32), 32))
-        .collect()
-}
-
-/// The public part of the token. It follows from the node, so that a second run finds the token of a killed one.
-fn token_id(node: &str) -> String {
-    token_text(&digest::digest(&digest::SHA256, node.as_bytes()).as_ref()[..6])
-}
 
 impl Work<'_> {
     pub(super) async fn join(&self, scene: &Scene) -> Result<()> {
@@ -71,31 +51,27 @@ impl Work<'_> {
             "users": [{"name": "join", "user": {"token": token}}],
             "contexts": [{"name": "join", "context": {"cluster": "kubernetes", "user": "join"}}],
         });
-        let configuration = case.join_configuration(case.identified()?, &saved, &token);
-        let joined = self
-            .act(
-                scene,
-                &["join", &configuration.to_string(), &discovery.to_string()],
-                b"",
-            )
-            .await;
-        // The next step tries again.
+        let machine = case.identified()?;
+        let words = [
+            "join",
+            &case.join_configuration(machine, &saved, &token).to_string(),
+            &discovery.to_string(),
+        ];
+        let evidence = match machine::act(&self.host(scene), &machine.id, &words, b"", self.options.limit).await {
+            Err(HostError::Script(evidence)) => evidence,
+            // After a lost connection, kubeadm continues and needs the token. The next step or run deletes it.
+            ended => return Ok(ended.map(drop)?),
+        };
         drop(self.delete_token(name).await);
-        joined.map(drop).map_err(|error| {
-            let why = error
-                .causes()
-                .first()
-                .unwrap_or(&error.to_string())
-                .replace(&token, "TOKEN");
-            let hint = if why.contains("[ERROR") {
-                "fix that, or name the check in --ignore-preflight-errors"
-            } else {
-                ""
-            };
-            Error::failed(format!("kubeadm join failed on node/{name}"))
-                .caused_by(why)
-                .hint(hint)
-        })
+        let why = evidence.said.replace(&token, "TOKEN");
+        let hint = if why.contains("[ERROR") {
+            "fix that, or name the check in --ignore-preflight-errors"
+        } else {
+            ""
+        };
+        Err(Error::failed(format!("kubeadm join failed on node/{name}"))
+            .caused_by(why)
+            .hint(hint))
     }
 
     /// The kubelet takes it over. So the scheduler never sees the node without its taints.
@@ -154,51 +130,14 @@ impl Work<'_> {
         Err(error.hint("give SSH access to one; with an external CA, join by hand"))
     }
 
-    async fn create_token(&self, node: &str) -> Result<String> {
-        let random = rand::generate::<[u8; 16]>(&rand::SystemRandom::new())
-            .map_err(|_| Error::failed("the system gives no random numbers"))?;
-        let (id, secret) = (token_id(node), token_text(&random.expose()));
-        let fields = [
-            ("token-id", id.as_str()),
-            ("token-secret", &secret),
-            ("description", &format!("kubectl evacuate {node} --rejoin")),
-            ("expiration", &format!("{:.0}", Timestamp::now() + LIFETIME)),
-            ("usage-bootstrap-authentication", "true"),
-            ("auth-extra-groups", "system:bootstrappers:kubeadm:default-node-token"),
-        ];
-        let object = Secret {
-            metadata: ObjectMeta {
-                name: Some(format!("bootstrap-token-{id}")),
-                ..ObjectMeta::default()
-            },
-            type_: Some("bootstrap.kubernetes.io/token".to_owned()),
-            string_data: Some(fields.map(|(key, value)| (key.to_owned(), value.to_owned())).into()),
-            ..Secret::default()
-        };
-        self.delete_token(node).await?;
-        self.explained(self.secrets().create(&post_params(), &object).await)?;
-        Ok(format!("{id}.{secret}"))
-    }
-
-    fn secrets(&self) -> Api<Secret> {
-        Api::namespaced(self.lists.client(), "kube-system")
-    }
-
-    async fn delete_token(&self, node: &str) -> Result<()> {
-        match self
-            .secrets()
-            .delete(&format!("bootstrap-token-{}", token_id(node)), &DeleteParams::default())
-            .await
-        {
-            Err(error) if is_missing(&error) => Ok(()),
-            answer => self.explained(answer).map(drop),
-        }
-    }
-
     pub(super) async fn await_join(&self, scene: &Scene) -> Result<()> {
         let name = &scene.name;
         self.patiently(name, async || self.delete_token(name).await).await?;
-        let lacks = async || match self.node(name).await? {
+        let lacks = async || match self
+            .node(name)
+            .await
+            .map_err(|error| error.reworded(|text| format!("cannot read its Node yet: {text}")))?
+        {
             node if node.ready != Ready::True => Ok(Some("it is not Ready".to_owned())),
             node if node.is_control_plane && self.kubeadm.has_own_etcd => self.missing_member(scene).await,
             _ => Ok(None),

@@ -19,6 +19,7 @@ mod records;
 mod report;
 mod saved;
 mod steps;
+mod token;
 mod waiting;
 
 use std::cell::{Cell, RefCell};
@@ -148,7 +149,10 @@ impl Work<'_> {
             Exit::Refused | Exit::Failed | Exit::Usage => error.with_exit(Exit::Incomplete),
             _ => error,
         };
-        error.hint("the same command continues from here")
+        // That of a later batch speaks only for its own part.
+        error
+            .reworded(|text| text.replace("; nothing was changed", ""))
+            .hint("the same command continues from here")
     }
 
     fn warn(&self, text: String) {

@@ -15,6 +15,14 @@ use super::{
 use crate::{facts::Ready, rules::commands};
 
 impl Work<'_> {
+    pub(super) async fn before_reboot(&self, scene: &Scene) -> Result<()> {
+        let command = self.options.before_reboot.as_deref().unwrap_or_default();
+        let ended = self.act(scene, &["run_command"], command.as_bytes()).await;
+        ended
+            .map(drop)
+            .map_err(|error| error.reworded(|text| format!("--before-reboot: {text}")))
+    }
+
     /// `verb` is that of systemctl.
     pub(super) async fn request(&self, scene: &Scene, verb: &str) -> Result<Reboot> {
         let case = self.case(scene, &[]);

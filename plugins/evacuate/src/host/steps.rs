@@ -75,14 +75,7 @@ impl Work<'_> {
             Step::Drain | Step::PruneImages => {}
             Step::Save => scene.saved = Some(self.save(scene).await?),
             Step::Snapshot => self.snapshot(scene).await?,
-            Step::BeforeReboot => drop(
-                self.act(
-                    scene,
-                    &["run_command"],
-                    self.options.before_reboot.as_deref().unwrap_or_default().as_bytes(),
-                )
-                .await?,
-            ),
+            Step::BeforeReboot => self.before_reboot(scene).await?,
             Step::MoveLeader => self.operate(scene, EtcdOperation::MoveLeader(None)).await?,
             Step::Reboot => scene.reboot = Some(self.request(scene, "reboot").await?),
             Step::Shutdown => scene.reboot = Some(self.request(scene, "poweroff").await?),

@@ -26,11 +26,11 @@ use crate::{
 
 const READING: Duration = Duration::from_secs(60);
 
-const IPVS: Script = Script::new(concat!(
+pub(super) const READ_IPVS: &str = concat!(
     include_str!("../gather/node/common.sh"),
     "ipvsadm -S -n && sets=$(ipset list -n) || exit\n",
     "for set in $sets; do case $set in KUBE-*NODE-PORT-*) ipset save \"$set\" || exit ;; esac; done"
-));
+);
 
 /// Returns what could not be read or judged, and may still be there.
 ///
@@ -112,7 +112,7 @@ async fn delete_ipvs(host: &Host, local: &Local) -> Result<()> {
     if local.links.iter().all(|link| link.name != reset::IPVS_LINK) {
         return Ok(());
     }
-    let saved = host.succeed(IPVS, b"", READING).await?;
+    let saved = host.succeed(Script::new(READ_IPVS), b"", READING).await?;
     let batch = reset::ipvs(local, &String::from_utf8_lossy(&saved));
     node::apply(host, batch.as_slice(), STEP)
         .await?

@@ -24,6 +24,11 @@ pub fn catalogue(usual: &Catalogue, local: &Local) -> Catalogue {
     for entry in &mut catalogue.entries {
         // The bridge alone is no sign of Flannel, and its address can be from an earlier cluster.
         entry.links.retain(|link| !link.name.matches(BRIDGE));
+        // The site can have the same routes. A leftover link does not make them those of a CNI.
+        let mut active = local.configs.first().into_iter().flat_map(|config| &config.plugins);
+        if !active.any(|plugin| entry.plugins.contains(&plugin.kind)) {
+            entry.node_routes = None;
+        }
         if entry.name == PROXY {
             (entry.role, entry.title) = (Role::Cni, "the pod network".to_owned());
             entry.links.extend(bridge().filter(|_| is_bridge_free));

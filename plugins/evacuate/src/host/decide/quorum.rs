@@ -13,7 +13,8 @@ impl Case<'_> {
     /// Whether another node runs when this one goes down, if the run or a cordon decides that. Ready stays true for a while
     /// during a reboot, so a cordon counts as one.
     fn is_up(&self, other: &Node) -> Option<bool> {
-        match self.earlier.contains(&other.name) {
+        let stays_cordoned = other.is_cordoned && other.reason.as_ref() != Some(&self.options.reason);
+        match self.earlier.contains(&other.name) && !stays_cordoned {
             true => Some(matches!(self.options.operation, Operation::Reboot | Operation::Rejoin)),
             false => other.is_cordoned.then_some(false),
         }

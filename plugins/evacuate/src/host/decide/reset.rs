@@ -156,7 +156,19 @@ impl Case<'_> {
         let (why, hint) = if machine.has_etcd_service || (has_etcd && !(has_own_etcd && self.kubeadm.has_own_etcd)) {
             (
                 "it has an etcd that kubeadm does not manage",
-                "use the tool that installed it, such as remove-node.yml of Kubespray; or move /var/lib/etcd aside",
+                "use the tool that installed it, such as remove-node.yml of Kubespray",
+            )
+        } else if self.scene.member(self.options).is_none()
+            && self
+                .scene
+                .etcd
+                .iter()
+                .flat_map(|etcd| &etcd.members)
+                .any(|member| member.is_on(&self.scene.name, &machine.addresses))
+        {
+            (
+                "an etcd member with another name has its address",
+                "check that member, and remove it with kubectl etcd-status",
             )
         } else if !reports && !machine.ca.is_empty() && !shares_certificate(&machine.ca, &self.kubeadm.ca) {
             (

@@ -175,13 +175,14 @@ fn a_worker_gains_nothing_by_its_files_or_addresses() {
         }),
         ..scene(3)
     };
-    machine(&mut scene).addresses = node("cp0").addresses;
+
     machine(&mut scene)
         .api_server_flags
         .insert("secure-port".to_owned(), "6443".to_owned());
-    let next = |operation: Operation| decide(&scene, &kubeadm(), operation, |case| case.next());
-    assert!(!next(Operation::Reset).unwrap().steps.contains(&Step::RemoveMember));
-    assert!(next(Operation::Rejoin).unwrap_err().hints()[0].contains("--control-plane"));
+    let refusal = |scene: &Scene| decide(scene, &kubeadm(), Operation::Rejoin, |case| case.next()).unwrap_err();
+    assert!(refusal(&scene).hints()[0].contains("--control-plane"));
+    machine(&mut scene).addresses = node("cp0").addresses;
+    assert!(refusal(&scene).to_string().contains("another name has its address"));
 }
 
 #[test]

@@ -8,6 +8,7 @@ use crate::{
     catalogue::Catalogue,
     decide::{
         removal::Removal,
+        reset,
         target::{Mode, Target},
     },
     facts::{Cluster, Local},
@@ -161,4 +162,45 @@ fn calico_with_ipip_leaves_nothing() {
     };
     let (left, lost) = (only_in(&now, &wanted), only_in(&wanted, &now));
     assert!(now == wanted, "left: {left:#?}\nlost: {lost:#?}");
+
+    twin.run(CALICO);
+    a_reset_also_removes_kube_proxy(
+        &twin,
+        &catalogue,
+        &cluster,
+        !missing.iter().any(|part| part.contains("ip_vs") || part == "dummy"),
+    );
+}
+
+fn a_reset_also_removes_kube_proxy(network: &Network, usual: &Catalogue, cluster: &Cluster, has_ipvs: bool) {
+    let local = network.read();
+    let mut batches: Vec<Batch> = Vec::new();
+    if has_ipvs {
+        batches.extend(reset::ipvs(
+            &local,
+            &network.run(crate::act::reset::READ_IPVS).join("\n"),
+        ));
+    }
+    let catalogue = reset::catalogue(usual, &local);
+    let removal = Removal {
+        catalogue: &catalogue,
+        cluster,
+        target: &reset::target(&catalogue).unwrap(),
+        mode: Mode::Reset,
+    };
+    let plan = removal.on("a", &local);
+    assert_eq!(plan.refusals, []);
+    batches.extend(plan.batches().cloned());
+    assert_eq!(failures(&Node::new(&network.shell).apply("-", &batches).stdout), []);
+    let state = network
+        .run("iptables-legacy-save; ipset list -n; ip link; ipvsadm -S -n || :")
+        .join("\n");
+    assert!(
+        !["KUBE-", "kube-ipvs0", "cali"].iter().any(|name| state.contains(name)),
+        "{state}"
+    );
+    assert!(
+        !has_ipvs || (state.contains("192.0.2.10:80") && !state.contains("10.96.0.1")),
+        "{state}"
+    );
 }
