@@ -73,6 +73,11 @@ fn a_node_that_would_not_return_stops_the_run() {
         .expect(4)
         .says("exit code 7: no mirror");
 
+    let mut live = Live::start(site.command("w1 --reboot --yes --before-reboot='sleep 1'"));
+    live.wait_for("node/w1 drained");
+    live.signal("INT");
+    live.finish().expect(130).says_nothing_of("rebooting");
+
     let both = "w1 cp3 --reboot --yes --step-timeout=20s";
     site.run(&format!("{both} --before-reboot='chmod -x /usr/bin/kubelet'"))
         .expect(5)

@@ -95,6 +95,7 @@ impl Work<'_> {
             exit = signals.next() => Error::new(exit, "interrupted"),
             () = tokio::time::sleep(self.time.left()) => Error::new(Exit::Deadline, "--timeout expired"),
         };
+        self.stop.replace(Some(error.clone()));
         while self.is_draining.get() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }

@@ -57,6 +57,8 @@ struct Work<'a> {
     report: &'a RefCell<Report>,
     /// The engine handles signals itself, because it has surges to undo.
     is_draining: Cell<bool>,
+    /// Why no further step may begin, while the engine finishes.
+    stop: RefCell<Option<Error>>,
     has_begun: Cell<bool>,
 }
 
@@ -91,6 +93,7 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
             kubeadm: Kubeadm::default(),
             report: &report,
             is_draining: Cell::new(false),
+            stop: RefCell::default(),
             has_begun: Cell::new(false),
         };
         work.run().await.map_err(|error| work.ended(error))

@@ -110,9 +110,9 @@ pub fn planned(case: &Case<'_>, step: Step) -> String {
     let machine = case.scene.read_machine();
     let text = match step {
         Step::Save if machine.is_some_and(|machine| !machine.files.is_empty()) => {
-            "save its settings, manifests and keys on this machine"
+            "save its settings, manifests and keys locally"
         }
-        Step::Save => "save its settings on this machine",
+        Step::Save => "save its settings locally",
         Step::Snapshot => "save a snapshot of etcd",
         Step::Drain if case.scene.has_silent_kubelet() => "cordon it and evict its pods; no kubelet confirms their end",
         Step::Drain => "cordon it and evict its pods",

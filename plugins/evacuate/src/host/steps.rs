@@ -17,6 +17,7 @@ impl Work<'_> {
             if !is_wanted(step) {
                 break;
             }
+            self.stop.borrow().clone().map_or(Ok(()), Err)?;
             self.has_begun.set(true);
             self.make(step, &mut job.scene).await?;
             self.report.borrow_mut().finish(&self.case(&job.scene, &job.done), step);
