@@ -69,6 +69,8 @@ fn a_node_that_would_not_return_stops_the_run() {
     let (worker, other) = (site.cluster.worker(), site.cluster.host(3));
     refusals(&site, &worker);
     if_needed(&site, &worker);
+    missing_access(&site);
+    refusals_after_the_drain(&site, &worker);
     site.run("w1 --reboot --yes --before-reboot='echo no mirror; exit 7'")
         .expect(4)
         .says("exit code 7: no mirror");
@@ -154,7 +156,9 @@ fn refusals(site: &Site, worker: &Host<'_>) {
         "mount -i -t fuse.glusterfs -o fd=3,rootmode=40000,user_id=0,group_id=0 lost /srv 3<>/dev/fuse",
     );
     site.refuses("w1 --reboot", "the network mount /srv does not respond");
-    sh(worker, "umount /srv");
+    sh(worker, "umount /srv; touch /etc/etcd.env");
+    site.refuses("w1 --reboot", "a member of another etcd");
+    sh(worker, "rm /etc/etcd.env");
 }
 
 fn if_needed(site: &Site, worker: &Host<'_>) {
@@ -171,4 +175,31 @@ fn if_needed(site: &Site, worker: &Host<'_>) {
             .expect(code)
             .says(text);
     }
+}
+
+fn missing_access(site: &Site) {
+    let user = site
+        .cluster
+        .user_with_roles("drainer", &["evacuate-look", "evacuate-empty"]);
+    site.run(&format!("w1 --reboot --yes --kubeconfig={}", user.display()))
+        .expect(1)
+        .says("not allowed to create leases");
+    let on_all = |command: &str| [1, 2, 3].map(|number| sh(&site.cluster.host(number), command));
+    on_all("mv /etc/kubernetes/pki/ca.key /root");
+    site.refuses("w1 --rejoin --control-plane", "has no pki/ca.key");
+    on_all("mv /root/ca.key /etc/kubernetes/pki");
+}
+
+fn refusals_after_the_drain(site: &Site, worker: &Host<'_>) {
+    sh(
+        worker,
+        "cd /var/lib/kubelet; mkdir plugins/ceph; mount -t tmpfs /dev/rbd0 plugins/ceph",
+    );
+    site.run("w1 --reboot --yes --step-timeout=1s")
+        .expect(4)
+        .says("is left after the drain");
+    sh(worker, "umount /var/lib/kubelet/plugins/ceph");
+    site.run("w1 --reboot --yes --before-reboot='kubectl --kubeconfig=/etc/kubernetes/kubelet.conf uncordon w1'")
+        .expect(4)
+        .says("was uncordoned or changed by others");
 }
