@@ -6,7 +6,7 @@ use std::{
 };
 
 use serde_json::json;
-use testsupport::{Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Options, Ran, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, wait_for};
 
 use super::Site;
 use crate::kit::{command, run};
@@ -116,4 +116,38 @@ pub fn on_kubeadm(site: &Site) {
         .expect(0)
         .says("1 pinned")
         .says("pruned: 1 image of");
+}
+
+/// After it has removed an image, crictl waits until the test deletes a file.
+const PAUSING_CRICTL: &str = r#"path=$(command -v crictl); mv $path /root/crictl
+echo '#!/bin/sh
+/root/crictl "$@" || exit
+case $* in *" rmi "*) ! mv /run/armed /run/paused || while [ -e /run/paused ]; do sleep 0.1; done; esac' |
+    install /dev/stdin $path"#;
+
+pub fn interrupted(site: &Site) {
+    let (worker, line) = (site.cluster.worker(), "w1 --prune-images --yes");
+    super::sh(&worker, PAUSING_CRICTL);
+    for is_killed in [true, false] {
+        add_images(|words| worker.command(words), &["old", "older"]);
+        wait_listed(|| site.run("w1 --prune-images --dry-run=client"), 2);
+        super::sh(&worker, "touch /run/armed");
+        let live = Live::start(site.command(line));
+        wait_for("the first removal", DEFAULT_TIMEOUT, || {
+            worker
+                .exec(&["test", "-e", "/run/paused"])
+                .status
+                .success()
+                .then_some(())
+        });
+        if is_killed {
+            live.signal("KILL")
+        } else {
+            site.cut(&worker)
+        }
+        assert_eq!(live.finish().says_nothing_of("pruned").code, (!is_killed).then_some(4));
+        super::sh(&worker, "rm /run/paused");
+        site.run(line).expect(0);
+        assert!(!super::sh(&worker, "ctr -n k8s.io images ls -q").contains("/old"));
+    }
 }

@@ -39,18 +39,7 @@ fn other_distributions_get_their_own_command() {
         ..Options::default()
     });
     cluster.create(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node1"}}));
-    for (version, system, text) in [
-        ("v1.30.1", "", "kubeadm has not created this cluster"),
-        ("v1.30.1+k3s1", "", "'k3s-agent-uninstall.sh'"),
-        ("v1.30.1+rke2r1", "", "'rke2-uninstall.sh'"),
-        ("v1.30.1", "Talos (v1.7.0)", "'talosctl reset --nodes "),
-    ] {
-        cluster.patch_status(
-            "v1/Node",
-            "",
-            "node1",
-            json!({"status": {"nodeInfo": {"kubeletVersion": version, "osImage": system}}}),
-        );
+    let reset = || {
         let mut reset = command(
             cluster,
             &[
@@ -63,6 +52,25 @@ fn other_distributions_get_their_own_command() {
             ],
         );
         reset.env("PATH", std::env::var_os("PATH").unwrap());
-        assert_eq!(run(reset).expect(3).says(text).json()["exitCode"], 3);
+        run(reset)
+    };
+    for (version, system, text) in [
+        ("v1.30.1", "", "kubeadm has not created this cluster"),
+        ("v1.30.1+k3s1", "", "'k3s-agent-uninstall.sh'"),
+        ("v1.30.1+rke2r1", "", "'rke2-uninstall.sh'"),
+        ("v1.30.1", "Talos (v1.7.0)", "'talosctl reset --nodes "),
+    ] {
+        cluster.patch_status(
+            "v1/Node",
+            "",
+            "node1",
+            json!({"status": {"nodeInfo": {"kubeletVersion": version, "osImage": system}}}),
+        );
+        assert_eq!(reset().expect(3).says(text).json()["exitCode"], 3);
     }
+    let metadata = json!({"name": "kube-proxy", "namespace": "kube-system"});
+    cluster.create(
+        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"kubeconfig.conf": "["}}),
+    );
+    reset().expect(1).says("kubeconfig.conf is not valid YAML");
 }

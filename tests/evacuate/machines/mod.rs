@@ -1,6 +1,7 @@
 //! Work on machines. Reboots and resets run on clusters of kubeadm, as a user with only the published roles.
 #![allow(clippy::print_stderr)]
 
+mod cuts;
 mod images;
 mod input;
 mod reboot;
@@ -88,7 +89,8 @@ impl Site {
         killed_at_each_step(|| self.command(line), last, |_| {})
     }
 
-    /// Ends the SSH sessions of the host shortly after each new result line. Only then may a run fail.
+    /// Ends its connections to the host and the API server shortly after each new result line.
+    /// Only then may a run fail.
     fn with_cuts(&self, line: &str, host: &Host<'_>) {
         let mut known: Vec<String> = Vec::new();
         loop {
@@ -103,7 +105,7 @@ impl Site {
                     .collect();
                 std::thread::sleep(Duration::from_millis(300));
                 if !new.is_empty() {
-                    host.exec(&["pkill", "-f", "^sshd(-session)?: root"]);
+                    self.cut(host);
                 }
                 known.extend(new);
             }
@@ -114,6 +116,15 @@ impl Site {
                 return;
             }
         }
+    }
+
+    /// Only the plugin connects to these ports from this network namespace.
+    fn cut(&self, host: &Host<'_>) {
+        let filter = format!("dst {}:22 or dst 10.77.0.1:6443", host.address());
+        let output = self.cluster.command("ss").args(["-tK", &filter]).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        // Not all kernels can close sockets.
+        host.exec(&["pkill", "-f", "^sshd(-session)?: root"]);
     }
 
     #[track_caller]

@@ -9,7 +9,7 @@ use super::{Site, follow_hint, sh};
 /// Prints a line for a healthy etcd member, and one for each running pod of `web`.
 const HEALTH: &str = "curl -sm 4 127.0.0.1:2381/health; for pid in $(pgrep -x pause); do grep -az ^HOSTNAME=web /proc/$pid/environ; done";
 
-fn boots(host: &Host<'_>) -> usize {
+pub fn boots(host: &Host<'_>) -> usize {
     sh(host, "journalctl -q --list-boots").lines().count()
 }
 

@@ -6,7 +6,7 @@ use testsupport::{DEFAULT_TIMEOUT, Host, Live, condition, wait_for};
 use super::{Site, follow_hint, sh};
 
 /// The hosts have no configuration of their kernel.
-const REJOIN: &str = "--rejoin --yes --ignore-preflight-errors=SystemVerification";
+pub const REJOIN: &str = "--rejoin --yes --ignore-preflight-errors=SystemVerification";
 
 const FOREIGN: &str = "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -N KUBE-MINE
 iptables -t nat -A POSTROUTING -s 172.17.0.0/16 -j MASQUERADE; iptables -A INPUT -s 192.0.2.7 -j DROP
@@ -19,7 +19,7 @@ const STATE: &str = "{ iptables-save; ip6tables-save; } | grep '^[-:]' | sed 's/
 nft list tables inet; ip route; ls /sys/class/net; ls /run | grep flannel || :
 md5sum /etc/cni/net.d/* /opt/cni/bin/* /etc/kubernetes/audit.yaml";
 
-fn members(site: &Site) -> String {
+pub fn members(site: &Site) -> String {
     sh(
         &site.cluster.host(2),
         "cd /etc/kubernetes/pki/etcd; etcdctl --cacert=ca.crt --cert=peer.crt --key=peer.key member list",
@@ -108,6 +108,9 @@ fn run_a_pod_on_the_worker(site: &Site) {
 
 fn refusals(site: &Site, worker: &Host<'_>) {
     site.run("w1 --reset").expect(3).says("which destroys").says("--yes");
+    sh(worker, "mv /usr/bin/ss /root");
+    site.run("w1 --reset --yes").expect(1).says("ss has to work");
+    sh(worker, "mv /root/ss /usr/bin");
     site.run("w9 --reset --yes").expect(1).says("not found");
     site.refuses("w1 --reset --powered-off", "it is not powered off");
     sh(worker, "mkdir -p /var/lib/etcd/member");
@@ -190,6 +193,10 @@ fn control_plane_nodes_leave_and_join_again() {
         "sed -i.old s/10.77.0.1:/10.77.0.11:/ /etc/kubernetes/kubelet.conf",
     );
     site.refuses("cp1 --reset", "in the kubelet of w1");
+    sh(&cluster.worker(), "rm /etc/kubernetes/kubelet.conf");
+    site.refuses("cp1 --reset", "whether these kubelets use its API server: w1");
+    site.run("cp1 --reset --dry-run=client --ignore-preflight-errors=Kubelets")
+        .expect(0);
     sh(
         &cluster.worker(),
         "cd /etc/kubernetes; mv kubelet.conf.old kubelet.conf",

@@ -58,7 +58,7 @@ pub struct HostArgs {
     #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new(), hide_short_help = true)]
     keep_image: Vec<String>,
 
-    /// Continue although these checks fail: Swap, Services, Mounts, or a check of kubeadm join
+    /// Ignore these failed checks: Swap, Services, Mounts, Kubelets, or a check of kubeadm join
     #[arg(long, value_name = "CHECK", value_delimiter = ',', hide_short_help = true)]
     ignore_preflight_errors: Vec<String>,
 
@@ -141,7 +141,7 @@ impl Cli {
             (
                 "--ignore-preflight-errors",
                 !host.ignore_preflight_errors.is_empty(),
-                &[Reboot, Shutdown, Rejoin],
+                &[Reboot, Shutdown, Reset, Rejoin],
             ),
             ("--step-timeout", host.step_timeout.is_some(), &all),
             ("an SSH option", self.ssh != SshArgs::default(), &all),

@@ -13,7 +13,7 @@ use upkeep::{
 
 use super::{
     Job, Work,
-    decide::{Skip, Step},
+    decide::{Skip, Step, order},
 };
 use crate::{
     drive::lock::{Acquired, Lock, NO_NODE, Unrenewed},
@@ -52,7 +52,7 @@ impl Work<'_> {
     /// One for all work on the control plane. A reset has steps outside of the evacuation, so its machine gets one too.
     async fn lock(&self, locks: &Locks, jobs: &[Job], held: &mut Vec<(String, Lock)>) -> Result<()> {
         for job in jobs.iter().filter(|job| !job.next.steps.is_empty()) {
-            let name = match self.is_control_plane(job) {
+            let name = match job.scene.affects_control_plane(self.options) {
                 true => "control-plane".to_owned(),
                 false if self.options.operation.resets() => format!("machine-{}", job.scene.name),
                 false => continue,
@@ -102,25 +102,12 @@ impl Work<'_> {
         error
     }
 
-    fn is_control_plane(&self, job: &Job) -> bool {
-        job.scene.is_control_plane(self.options) || job.scene.member(self.options).is_some()
-    }
-
-    /// Jobs without steps do not count for the size of a batch.
     pub(super) fn batches(&self, jobs: &[Job]) -> Vec<Range<usize>> {
-        let (mut batches, mut room): (Vec<Range<usize>>, usize) = Default::default();
-        for (at, job) in jobs.iter().enumerate().filter(|(_, job)| !job.next.steps.is_empty()) {
-            let is_alone =
-                self.is_control_plane(job) || job.scene.has_silent_kubelet() || !job.next.steps.contains(&Step::Drain);
-            match batches.last_mut().filter(|_| room > 0 && !is_alone) {
-                Some(batch) => (batch.end, room) = (at + 1, room - 1),
-                None => {
-                    batches.push(at..at + 1);
-                    room = if is_alone { 0 } else { self.drain.parallel - 1 };
-                }
-            }
-        }
-        batches
+        order::batches(
+            jobs.iter().map(|job| (&job.scene, &job.next)),
+            self.options,
+            self.drain.parallel,
+        )
     }
 
     async fn all(&self, jobs: &mut [Job]) -> Result<()> {
@@ -210,7 +197,7 @@ impl Work<'_> {
                 .await;
             self.advance(&mut job, Step::is_within_drain).await.map_err(|error| {
                 failure.replace(Some(error)).inspect(|other| self.ui.error(other));
-                "see below".to_owned()
+                String::new()
             })
         };
         self.is_draining.set(true);

@@ -150,6 +150,8 @@ pub struct Kubeadm {
     pub ca: String,
     /// The clients of the API server, each with the addresses that it uses.
     pub clients: Vec<(String, Vec<String>)>,
+    /// The nodes whose kubelet is missing among the clients.
+    pub unread_kubelets: Vec<String>,
 }
 
 /// A pod that stays on a drained node.

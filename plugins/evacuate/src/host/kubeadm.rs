@@ -7,7 +7,7 @@ use futures::{future::join_all, try_join};
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
 use serde_json::Value;
-use upkeep::{Result, ui::list};
+use upkeep::{Error, Result};
 
 use super::{
     Work,
@@ -44,6 +44,7 @@ impl Work<'_> {
             server,
             ca: String::from_utf8_lossy(&ca).into_owned(),
             clients: resolved(clients.map(|(client, url)| (client.to_owned(), url)).into()).await,
+            unread_kubelets: Vec::new(),
         })
     }
 
@@ -53,13 +54,17 @@ impl Work<'_> {
             .get_opt(name)
             .await;
         let text = self.explained(found)?.and_then(|map| map.data?.remove(key));
-        Ok(text
-            .and_then(|text| serde_yaml::from_str(&text).ok())
-            .unwrap_or_default())
+        text.map_or(Ok(Value::Null), |text| serde_yaml::from_str(&text))
+            .map_err(|_| {
+                Error::failed(format!(
+                    "cannot read the ConfigMap {namespace}/{name}: {key} is not valid YAML"
+                ))
+                .hint("correct it first")
+            })
     }
 
     /// Only the machine of a kubelet shows which API server it uses.
-    pub(super) async fn kubelets(&self, nodes: &[Node]) -> Vec<(String, Vec<String>)> {
+    pub(super) async fn read_kubelets(&mut self, nodes: &[Node]) {
         let staying = nodes
             .iter()
             .filter(|node| node.ready != Ready::Unknown && !self.drain.names.contains(&node.name));
@@ -72,24 +77,12 @@ impl Work<'_> {
             )
         });
         let servers = join_all(read).await;
-        let unread: Vec<&String> = servers
-            .iter()
-            .filter(|(_, url)| url.is_empty())
-            .map(|(name, _)| *name)
-            .collect();
-        if !unread.is_empty() {
-            self.warn(format!(
-                "cannot read by SSH which API server these kubelets use: {}",
-                list(unread, 5)
-            ));
-        }
-        resolved(
-            servers
-                .into_iter()
-                .map(|(name, url)| (format!("the kubelet of {name}"), url))
-                .collect(),
-        )
-        .await
+        let unread = servers.iter().filter(|(_, url)| host_of(url).is_none());
+        self.kubeadm.unread_kubelets = unread.map(|(name, _)| (*name).clone()).collect();
+        let clients = servers
+            .into_iter()
+            .map(|(name, url)| (format!("the kubelet of {name}"), url));
+        self.kubeadm.clients.extend(resolved(clients.collect()).await);
     }
 }
 

@@ -51,8 +51,7 @@ impl Work<'_> {
                 .iter()
                 .any(|scene| scene.is_control_plane(self.options) && scene.read_machine().is_some())
         {
-            let kubelets = self.kubelets(&nodes).await;
-            self.kubeadm.clients.extend(kubelets);
+            self.read_kubelets(&nodes).await;
         }
         Ok(scenes)
     }

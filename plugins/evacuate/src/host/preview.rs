@@ -12,7 +12,7 @@ use upkeep::{
 
 use super::{
     Job, Work,
-    decide::{Case, Step},
+    decide::{Case, Step, order},
     facts::Scene,
     report,
 };
@@ -31,17 +31,9 @@ const HANDLED: [&str; 5] = [
 ];
 
 impl Work<'_> {
-    /// In the order of the run: what an earlier run has begun, workers, the control plane with the leader last.
+    /// In the order of the run.
     pub(super) fn jobs(&self, mut scenes: Vec<Scene>) -> Result<Vec<Job>> {
-        let options = self.options;
-        scenes.sort_by_key(|scene| {
-            (
-                scene.reboot.as_ref().is_none_or(|record| !record.is_done),
-                !scene.has_own_cordon(options),
-                scene.is_control_plane(options),
-                scene.member(options).is_some_and(|member| member.is_leader),
-            )
-        });
+        order::sort(&mut scenes, self.options);
         let (mut jobs, mut earlier, mut errors): (Vec<Job>, Vec<String>, Vec<Error>) = Default::default();
         for scene in scenes {
             let case = Case {

@@ -39,21 +39,8 @@ impl Work<'_> {
                 Ok((scene, next))
             })
             .await?;
-        let identity = |scene: &Scene| {
-            (
-                scene.node.as_ref().map(|node| node.uid.clone()),
-                scene.read_machine().map(|machine| machine.id.clone()),
-            )
-        };
-        let is_new = |step: &Step| step.needs_consent() && !job.confirmed.contains(step);
-        let is_uncordoned =
-            job.done.contains(&Step::Drain) && scene.node.as_ref().is_some_and(|node| !node.is_cordoned);
-        if identity(&scene) != identity(&job.scene) || next.steps.iter().any(is_new) || is_uncordoned {
-            return Err(Error::refused(format!(
-                "node/{name} was uncordoned or changed by others since the preview"
-            ))
-            .hint("re-run to see the new steps"));
-        }
+        self.case(&scene, &job.done)
+            .check_consent(&next, &job.scene, &job.confirmed)?;
         next.warnings
             .iter()
             .filter(|_| self.options.operation.cuts_power())

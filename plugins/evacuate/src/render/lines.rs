@@ -159,6 +159,8 @@ pub fn talk(ui: &Ui, quiet: bool, note: &Note) {
                 text,
             );
         }
+        // The caller reports this failure itself.
+        Note::StepFailed { text, .. } if text.is_empty() => {}
         Note::StepFailed { node, step, text } => {
             let what = match step {
                 Step::Own => "the next step failed",

@@ -94,6 +94,10 @@ impl Scene {
             || by_labels.unwrap_or_else(|| self.saved.as_ref().is_some_and(|saved| saved.is_control_plane))
     }
 
+    pub fn affects_control_plane(&self, options: &HostOptions) -> bool {
+        self.is_control_plane(options) || self.member(options).is_some()
+    }
+
     pub fn may_have_member(&self, options: &HostOptions, kubeadm: &Kubeadm) -> bool {
         let runs_etcd = self
             .read_machine()

@@ -5,6 +5,7 @@
 mod identity;
 pub mod images;
 pub mod join;
+pub mod order;
 mod quorum;
 pub mod reboot;
 mod reset;
@@ -104,6 +105,27 @@ impl Case<'_> {
         };
         next.steps.retain(|step| !self.done.contains(step));
         Ok(next)
+    }
+
+    /// Whether the consent for the node as it was `before` still covers these steps.
+    pub fn check_consent(&self, next: &Next, before: &Scene, confirmed: &[Step]) -> Result<()> {
+        let identity = |scene: &Scene| {
+            (
+                scene.node.as_ref().map(|node| node.uid.clone()),
+                scene.read_machine().map(|machine| machine.id.clone()),
+            )
+        };
+        let is_new = |step: &Step| step.needs_consent() && !confirmed.contains(step);
+        let is_uncordoned =
+            self.done.contains(&Step::Drain) && self.scene.node.as_ref().is_some_and(|node| !node.is_cordoned);
+        if identity(self.scene) != identity(before) || next.steps.iter().any(is_new) || is_uncordoned {
+            return Err(Error::refused(format!(
+                "node/{} was uncordoned or changed by others since the preview",
+                before.name
+            ))
+            .hint("re-run to see the new steps"));
+        }
+        Ok(())
     }
 
     fn refusal(&self, why: impl std::fmt::Display) -> Error {

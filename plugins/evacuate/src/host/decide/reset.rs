@@ -241,7 +241,25 @@ impl Case<'_> {
                 .refusal(format!("it is the endpoint of the cluster in {}", list(clients, 5)))
                 .hint("first change that address to a load balancer or another control plane node"));
         }
-        self.check_quorum(next)
+        self.check_quorum(next)?;
+        let unread = &self.kubeadm.unread_kubelets;
+        if !unread.is_empty()
+            && scene
+                .read_machine()
+                .is_some_and(|machine| !machine.api_server_flags.is_empty())
+        {
+            let why = format!(
+                "cannot read by SSH whether these kubelets use its API server: {}",
+                list(unread, 5)
+            );
+            self.check(
+                next,
+                "Kubelets",
+                why,
+                "check the server in /etc/kubernetes/kubelet.conf there",
+            )?;
+        }
+        Ok(())
     }
 }
 

@@ -62,7 +62,7 @@ fn kubeadm() -> Kubeadm {
         forbids_swap: true,
         server: "server".to_owned(),
         ca: "ca".to_owned(),
-        clients: Vec::new(),
+        ..Kubeadm::default()
     }
 }
 

@@ -2,6 +2,12 @@
 
 show() { section "$1" '' "$(shift && "$@" 2>/dev/null </dev/null)"; }
 
+# For a command whose empty output would look harmless.
+require() {
+	text=$(shift && "$@" </dev/null) || fail "$2 has to work on the machine"
+	section "$1" '' "$text"
+}
+
 units() {
 	systemctl show -p Id -p ActiveState -p UnitFileState -p WantedBy -p RequiredBy -p BoundBy \
 		kubelet k3s k3s-agent rke2-server rke2-agent k0sworker k0scontroller snap.microk8s.daemon-kubelite.service \
@@ -77,24 +83,25 @@ identity() {
 	show id machine_id
 	show boot cat /proc/sys/kernel/random/boot_id
 	show hostname cat /proc/sys/kernel/hostname
-	show addresses ip -o addr
+	require addresses ip -o addr
 }
 
 state() { # operation, whether to ask if it needs a reboot
 	identity
 	find_socket
 	section socket '' "$socket"
-	show clock date +%s
+	for tool in find grep sed stat timeout; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
+	require clock date +%s
 	show state systemctl is-system-running
 	show units units
 	show swap swap_at_boot
 	show swapping sed 1d /proc/swaps
 	show allows-swap swap_settings
 	show mounts mounts
-	show kubelet-folder readlink -m /var/lib/kubelet
+	require kubelet-folder readlink -m /var/lib/kubelet
 	show files kubeadm_files
 	show etcd-services etcd_services
-	show port ss -ltnp 'sport = :10250'
+	require port ss -ltnp 'sport = :10250'
 	[ "$2" = false ] || show needs-reboot needs_reboot
 	case $1 in reset | rejoin) ;; *) return 0 ;; esac
 	show kubeadm kubeadm version -o short
