@@ -193,8 +193,6 @@ fn b03_taking_back_the_cordon_is_tried_again() {
         let patch = node && head.contains("application/merge-patch+json");
         patch && PATCHES.fetch_add(1, Ordering::Relaxed) > 0
     };
-    // Only one failure: after a timeout the undo has 700 ms, and the pauses before a second and third attempt can be
-    // longer.
     let gate = Gate::before(cluster, 1, undoing, "503 Service Unavailable", "text/plain", "busy");
     let args = [a.as_str(), "--on-blocked=wait", "--uncordon-on-abort", "--timeout=3s"];
     let ran = gate.run(&args).expect(5);

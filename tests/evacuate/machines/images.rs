@@ -119,7 +119,7 @@ pub fn on_kubeadm(site: &Site) {
 }
 
 /// After it has removed an image, crictl waits until the test deletes a file.
-const PAUSING_CRICTL: &str = r#"path=$(command -v crictl); mv $path /root/crictl
+const PAUSING_CRICTL: &str = r#"path=/usr/local/bin/crictl; mv $path /root/crictl
 echo '#!/bin/sh
 /root/crictl "$@" || exit
 case $* in *" rmi "*) ! mv /run/armed /run/paused || while [ -e /run/paused ]; do sleep 0.1; done; esac' |
@@ -127,6 +127,7 @@ case $* in *" rmi "*) ! mv /run/armed /run/paused || while [ -e /run/paused ]; d
 
 pub fn interrupted(site: &Site) {
     let (worker, line) = (site.cluster.worker(), "w1 --prune-images --yes");
+    worker.install("crictl");
     super::sh(&worker, PAUSING_CRICTL);
     for is_killed in [true, false] {
         add_images(|words| worker.command(words), &["old", "older"]);

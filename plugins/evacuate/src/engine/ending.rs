@@ -92,6 +92,8 @@ impl State {
         let telling = |asked: &PendingRequest| matches!(asked, PendingRequest::Publish(_) | PendingRequest::Follow(_));
         let answers = self.in_flight > 0 || self.calls.values().any(telling);
         for (waits, patience) in [
+            // A busy API server needs more than a second, and the user has asked for this undo.
+            (undoing && ending.undo, UNDO_PATIENCE),
             (undoing || fencing || surging, undo_patience),
             (answers, answer_patience),
         ] {

@@ -197,7 +197,7 @@ fn b13_a_cordon_that_stays_for_want_of_an_answer_is_named() {
     });
     let (mut script, _) = Script::listed(settings, None, vec![pod("u1", NODE)]);
     assert_eq!(
-        script.pass(10_000),
+        script.pass(12_000),
         [
             "uncordon n0",
             "Warning(\"cannot uncordon node/n0: the API server did not respond\")",
