@@ -20,7 +20,8 @@ shift 2
 number=${name#cp}
 disk=$BED/hosts/$name
 testbed=$here/../../../target/testbed
-readonly disk_size=128m
+# A restore of etcd has three logs of 64 MB at the same time.
+readonly disk_size=256m
 
 create_disk() {
 	local folder
