@@ -44,9 +44,9 @@ impl State {
             }
             Answer::Accepted | Answer::Gone => {
                 let node = &mut self.nodes[index];
-                (node.phase, node.ended) = (NodeState::Drained, Some(self.now));
+                node.phase = NodeState::Drained;
                 if step == Step::Delete {
-                    node.phase = NodeState::Deleted;
+                    (node.phase, node.ended) = (NodeState::Deleted, Some(self.now));
                     let node = node.target.name.clone();
                     self.tell(Note::Deleted { node });
                 }
@@ -71,7 +71,10 @@ impl State {
             Step::Own => NodeState::StepFailed,
             Step::Delete => NodeState::NotDeleted,
         };
-        (node.why, node.ended) = (Some(why.to_owned()), Some(self.now));
+        node.why = Some(why.to_owned());
+        if step == Step::Delete {
+            node.ended = Some(self.now);
+        }
         let (node, text) = (node.target.name.clone(), why.to_owned());
         self.tell(Note::StepFailed { node, step, text });
     }
