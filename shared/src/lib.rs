@@ -16,6 +16,7 @@ pub mod lock;
 pub mod manual;
 pub mod node;
 pub mod output;
+pub mod pods;
 pub mod report;
 pub mod sandbox;
 pub mod signals;

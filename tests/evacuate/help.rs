@@ -271,6 +271,12 @@ fn help_of_all_flags() {
               Run commands on nodes as root, with sudo. Asks once for its password, or runs
               $SUDO_ASKPASS
 
+          --via <ssh|pod>
+              Reach nodes by SSH, or by a temporary privileged pod on each
+
+          --node-image <IMAGE>
+              Image for temporary pods, which is never pulled. Default: that of a system pod on the node
+
     Cluster options:
           --kubeconfig <FILE>
               Use only this kubeconfig file

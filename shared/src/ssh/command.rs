@@ -45,6 +45,10 @@ impl Host {
     /// # Errors
     /// The address is not valid.
     pub(super) fn command(&self, purpose: Purpose<'_>, has_password: bool) -> Result<Command, HostError> {
+        // A new exec would prove no new login.
+        if self.shared.pods.is_some() {
+            return Err(self.pod_error(&crate::Error::failed("this step needs SSH")));
+        }
         if !is_address(&self.address) {
             return Err(self.place(purpose).bad_address());
         }

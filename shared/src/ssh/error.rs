@@ -34,6 +34,8 @@ pub enum HostError {
     Forward(Evidence),
     /// The script itself failed.
     Script(Evidence),
+    /// With `--via=pod`: the pod does not run, or the script did not run to its end in it.
+    Pod(Evidence),
 }
 
 /// The details of a [`HostError`], as received. Whoever prints them has to escape them.
@@ -62,6 +64,7 @@ impl HostError {
             | Self::TimedOut(evidence)
             | Self::TooLarge(evidence)
             | Self::Forward(evidence)
+            | Self::Pod(evidence)
             | Self::Script(evidence) => evidence,
         }
     }
@@ -81,6 +84,7 @@ impl HostError {
             Self::TimedOut(_) => format!("node {node} did not respond in time"),
             Self::TooLarge(_) => format!("node {node} sent too much output"),
             Self::Forward(_) => format!("cannot connect through node {node}"),
+            Self::Pod(_) => format!("cannot reach node {node} by a pod"),
             Self::Script(_) => format!("a command failed on node {node}"),
         }
     }

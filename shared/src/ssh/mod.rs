@@ -15,6 +15,7 @@ mod error;
 mod files;
 mod frame;
 mod meaning;
+mod pod;
 mod run;
 mod sections;
 mod sockets;
@@ -34,6 +35,7 @@ use std::sync::Arc;
 use tokio::sync::{Mutex, Semaphore};
 
 use crate::error::{Error, Result};
+use crate::pods::NodePods;
 use crate::ui::Ui;
 use sockets::Sockets;
 
@@ -63,6 +65,8 @@ pub struct Hosts {
 }
 
 struct Shared {
+    /// With `--via=pod`, they replace `ssh`.
+    pods: Option<NodePods>,
     ssh: PathBuf,
     /// See [`command::is_old`].
     is_old: bool,
@@ -91,6 +95,7 @@ impl Hosts {
         // An answer helps only if later commands share the connection.
         let can_ask = sockets.is_some() && ui.is_stdin_tty() && !args.is_batch();
         let shared = Shared {
+            pods: None,
             is_old: command::is_old(&ssh),
             sudo: sudo::Sudo::default(),
             ssh,
@@ -103,6 +108,24 @@ impl Hosts {
         Ok(Self {
             shared: Arc::new(shared),
         })
+    }
+
+    /// Runs scripts in these pods instead. [`Host::run_anew`] and [`Host::stream`] then fail.
+    pub fn in_pods(pods: &NodePods) -> Self {
+        let shared = Shared {
+            pods: Some(pods.clone()),
+            ssh: PathBuf::new(),
+            is_old: false,
+            sudo: sudo::Sudo::default(),
+            args: SshArgs::default(),
+            sockets: None,
+            running: Semaphore::new(PARALLEL),
+            connecting: Semaphore::new(PARALLEL),
+            asking: None,
+        };
+        Self {
+            shared: Arc::new(shared),
+        }
     }
 
     /// Whether `ssh` asks the user now. Then nothing else should write to the terminal.

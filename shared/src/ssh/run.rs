@@ -3,8 +3,8 @@
 use std::time::{Duration, Instant};
 
 use secrecy::ExposeSecret as _;
-use tokio::io::AsyncWriteExt as _;
-use tokio::process::{Child, ChildStdin};
+use tokio::io::{AsyncWrite, AsyncWriteExt as _};
+use tokio::process::Child;
 use tokio::time::{sleep, timeout};
 
 use super::command::Purpose;
@@ -15,8 +15,8 @@ use super::meaning::Ended;
 use super::{Host, Script};
 
 /// The largest output of a script, in bytes.
-const MAX_STDOUT: usize = 16_000_000;
-const MAX_STDERR: usize = 1_000_000;
+pub(super) const MAX_STDOUT: usize = 16_000_000;
+pub(super) const MAX_STDERR: usize = 1_000_000;
 
 /// For how long output is still read after `ssh` has ended. Another process can hold the pipes: old releases keep
 /// stderr open in the process that shares the connection.
@@ -24,7 +24,7 @@ const GRACE: Duration = Duration::from_millis(500);
 
 /// For how many seconds longer than this program a node waits for the end of a script. It ends the script only if the
 /// connection is dead, and sshd has not noticed.
-const LATER: u64 = 5;
+pub(super) const LATER: u64 = 5;
 
 /// For how long the user can type a password.
 const ASKING: Duration = Duration::from_secs(120);
@@ -50,6 +50,9 @@ impl Host {
     /// Everything except an exit code of the script. After [`HostError::Lost`], [`HostError::TimedOut`] and
     /// [`HostError::TooLarge`], a part of the script may have run.
     pub async fn run(&self, script: Script, stdin: &[u8], limit: Duration) -> Result<Output, HostError> {
+        if let Some(pods) = &self.shared.pods {
+            return self.run_in_pod(pods, script, stdin, limit).await;
+        }
         match self.logged_in(script, stdin, limit).await {
             Err(error) if error.needs_sudo_password() => {
                 self.unlock_sudo(error, limit).await?;
@@ -221,7 +224,7 @@ async fn exchange(
 }
 
 /// Never returns, because the node ends the script when stdin ends.
-async fn send(mut stdin: ChildStdin, input: [&[u8]; 4]) {
+pub(super) async fn send(mut stdin: impl AsyncWrite + Unpin, input: [&[u8]; 4]) {
     for part in input {
         // If ssh has ended, stderr says why.
         if stdin.write_all(part).await.is_err() {

@@ -14,6 +14,7 @@ mod style;
 mod tables;
 mod text;
 mod version;
+mod waiting;
 mod words;
 
 pub(crate) use invocation::Invocation;
@@ -23,6 +24,7 @@ pub use shell::{command, command_on, quoted};
 pub use style::Styles;
 pub(crate) use text::is_hidden;
 pub use text::{Escaped, broken, escape};
+pub use waiting::Waiting;
 pub use words::{human_bytes, human_duration, list, plural};
 
 use std::io::{BufRead, IsTerminal};
@@ -212,6 +214,13 @@ impl Ui {
             true => Ok(()),
             false => Err(Error::refused("cancelled; nothing was changed")),
         }
+    }
+
+    /// As [`Ui::confirm_or_cancel`], for a run that handles Ctrl-C meanwhile.
+    pub async fn confirmed(&self, question: String) -> Result<()> {
+        let ui = self.clone();
+        let answer = tokio::task::spawn_blocking(move || ui.confirm_or_cancel(&question)).await;
+        answer.map_err(|error| Error::failed("cannot read the answer").caused_by(error))?
     }
 
     /// Asks the user to type a name, because "yes" is typed too easily.

@@ -116,6 +116,21 @@ pub fn on_kubeadm(site: &Site) {
         .expect(0)
         .says("1 pinned")
         .says("pruned: 1 image of");
+
+    add_images(|words| worker.command(words), &["older"]);
+    wait_listed(|| site.run("w1 --prune-images --dry-run=client"), 1);
+    run(site.without_ssh("w1 --reboot --yes --via=pod"))
+        .expect(3)
+        .says("can cut off the kubelet");
+    run(site.without_ssh("w1 --prune-images --yes --via=pod"))
+        .expect(0)
+        .says("pruned: 1 image of");
+    assert!(
+        site.cluster
+            .kubectl(&["get", "jobs,pods", "-A", "-l", "kubectl-upkeep/run"])
+            .stdout
+            .is_empty()
+    );
 }
 
 /// After it has removed an image, crictl waits until the test deletes a file.

@@ -17,7 +17,8 @@ use serde_json::Value;
 use tempfile::TempDir;
 use testsupport::{Host, Kubeadm, Live, Ran, killed_at_each_step};
 
-const ROLES: [&str; 9] = [
+const ROLES: [&str; 10] = [
+    "node-pods",
     "evacuate-look",
     "evacuate-empty",
     "evacuate-lock",

@@ -6,6 +6,7 @@ use clap::builder::NonEmptyStringValueParser as NonEmpty;
 use upkeep::{
     Error, Result,
     args::{parse_duration, switch},
+    pods::ViaArgs,
     ssh::SshArgs,
 };
 
@@ -109,6 +110,10 @@ impl Cli {
                 "--{name} destroys data, so it needs the names of nodes, not a selector"
             )));
         }
+        self.via.check(
+            &self.ssh,
+            (operation != PruneImages).then_some(format!("--{name}").as_str()),
+        )?;
         Ok(Some(HostOptions {
             operation,
             reason: self
@@ -124,6 +129,7 @@ impl Cli {
             ignored: host.ignore_preflight_errors.clone(),
             limit: host.step_timeout.unwrap_or(Duration::from_secs(900)),
             ssh: self.ssh.clone(),
+            via: self.via.clone(),
             kube: self.kube.clone(),
             velero: self.velero.clone(),
         }))
@@ -144,7 +150,11 @@ impl Cli {
                 &[Reboot, Shutdown, Reset, Rejoin],
             ),
             ("--step-timeout", host.step_timeout.is_some(), &all),
-            ("an SSH option", self.ssh != SshArgs::default(), &all),
+            (
+                "an SSH option",
+                self.ssh != SshArgs::default() || self.via != ViaArgs::default(),
+                &all,
+            ),
         ];
         for (flag, is_set, operations) in needs {
             if is_set && !operation.is_some_and(|operation| operations.contains(&operation)) {

@@ -267,6 +267,9 @@ pub struct Cli {
     pub ssh: upkeep::ssh::SshArgs,
 
     #[command(flatten)]
+    pub via: upkeep::pods::ViaArgs,
+
+    #[command(flatten)]
     pub kube: KubeArgs,
 }
 

@@ -8,13 +8,13 @@ use kube::api::ListParams;
 use upkeep::{
     Result,
     ssh::{Host, HostError},
+    ui::Waiting,
 };
 
 use super::{
     Work,
     facts::{Machine, Node, Reboot, Saved, Scene},
     machine,
-    waiting::Line,
 };
 use crate::{gather::not_a_selector, rules::host::Operation};
 
@@ -115,7 +115,7 @@ impl Work<'_> {
 
     /// Each try waits for a few seconds on the machine.
     pub(super) async fn idle_machine(&self, host: &Host) -> std::result::Result<Machine, HostError> {
-        let mut line = Line::new(&self.ui, host.node());
+        let mut line = Waiting::new(&self.ui, host.node());
         loop {
             match machine::read(host, self.options).await {
                 Err(error) if machine::is_busy(&error) && line.began.elapsed() < self.options.limit => {

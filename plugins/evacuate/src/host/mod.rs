@@ -24,7 +24,9 @@ mod waiting;
 
 use std::cell::{Cell, RefCell};
 
-use upkeep::{Error, Exit, Result, args::DryRun, client::Connection, output::Format, ssh::Hosts, ui::Ui};
+use upkeep::{
+    Error, Exit, Result, args::DryRun, client::Connection, output::Format, pods::NodePods, ssh::Hosts, ui::Ui,
+};
 
 use self::{
     decide::{Case, Next, Skip, Step},
@@ -76,7 +78,11 @@ struct Job {
 /// A refusal, or the first failure.
 pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions, time: Time, ui: &Ui) -> Result<Exit> {
     let report = RefCell::new(Report::new(options.operation, drain.dry_run));
-    let result = async {
+    let pods = options
+        .via
+        .is_pod()
+        .then(|| NodePods::new(connection, &options.kube, &options.via));
+    let work = async {
         let mut work = Work {
             connection,
             drain,
@@ -88,7 +94,10 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
                 ui.aside()
             },
             lists: Lists::new(connection, drain.chunk),
-            hosts: Hosts::new(&options.ssh, ui)?,
+            hosts: match &pods {
+                Some(pods) => Hosts::in_pods(pods),
+                None => Hosts::new(&options.ssh, ui)?,
+            },
             saving: RunBackup::new(connection),
             kubeadm: Kubeadm::default(),
             report: &report,
@@ -97,8 +106,11 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
             has_begun: Cell::new(false),
         };
         work.run().await.map_err(|error| work.ended(error))
-    }
-    .await;
+    };
+    let result = match &pods {
+        Some(pods) => pods.around(ui, work).await,
+        None => work.await,
+    };
     report.borrow().print(ui, drain.format, result.as_ref().err())?;
     result.map(|()| Exit::Done)
 }

@@ -57,7 +57,7 @@ impl Work<'_> {
             return Ok(());
         }
         if removed().count() > 0 && self.ui.must_confirm(self.drain.yes, "--prune-images")? {
-            self.ui.confirm_or_cancel(&format!("Remove {}?", amount(removed())))?;
+            self.ui.confirmed(format!("Remove {}?", amount(removed()))).await?;
         }
         let work = stream::iter(scenes.iter().zip(all)).map(|(scene, images)| self.remove_images(scene, images));
         let mut errors: Vec<Error> = work

@@ -1,10 +1,10 @@
 //! Waits that outlast an API server which restarts, and say what they wait for.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use upkeep::{
     Error, Exit, Result,
-    ui::{Live, Ui, escape, human_duration},
+    ui::{Waiting, human_duration},
 };
 
 use super::Work;
@@ -15,39 +15,6 @@ const SETTLING: Duration = Duration::from_secs(60);
 /// A connection to a machine that has lost its power gives no error.
 const SILENCE: Duration = Duration::from_secs(30);
 
-/// A line that is redrawn. Without a terminal, it is printed when it changes.
-pub struct Line<'a> {
-    ui: &'a Ui,
-    live: Live,
-    node: &'a str,
-    shown: String,
-    pub began: Instant,
-}
-
-impl<'a> Line<'a> {
-    pub fn new(ui: &'a Ui, node: &'a str) -> Self {
-        Self {
-            ui,
-            live: ui.live(),
-            node,
-            shown: String::new(),
-            began: Instant::now(),
-        }
-    }
-
-    pub fn show(&mut self, why: &str) {
-        let (node, why) = (self.node, escape(why));
-        self.live.set(&format!(
-            "waiting for {node} ({}): {why}",
-            human_duration(self.began.elapsed())
-        ));
-        if !self.live.is_shown() && why != self.shown {
-            self.ui.status(&format!("waiting for {node}: {why}"));
-            self.shown = why;
-        }
-    }
-}
-
 impl Work<'_> {
     /// Until `missing` returns nothing. `goal` follows "did not": `return`.
     pub(super) async fn wait(
@@ -56,7 +23,7 @@ impl Work<'_> {
         goal: &str,
         missing: impl AsyncFn() -> Result<Option<String>>,
     ) -> Result<()> {
-        let mut line = Line::new(&self.ui, node);
+        let mut line = Waiting::new(&self.ui, node);
         loop {
             let why = match tokio::time::timeout(SILENCE, missing()).await {
                 Ok(Ok(None)) => return Ok(()),
@@ -82,7 +49,7 @@ impl Work<'_> {
 
     /// Repeats work that fails after the first change.
     pub(super) async fn patiently<T>(&self, node: &str, work: impl AsyncFn() -> Result<T>) -> Result<T> {
-        let mut line = Line::new(&self.ui, node);
+        let mut line = Waiting::new(&self.ui, node);
         loop {
             match work().await {
                 Err(error) if self.has_begun.get() && line.began.elapsed() < SETTLING.min(self.options.limit) => {
@@ -104,7 +71,7 @@ impl Work<'_> {
             .env("UPKEEP_NEXT", next.join(" "))
             .stdin(std::process::Stdio::null())
             .kill_on_drop(true);
-        let (mut line, mut last) = (Line::new(&self.ui, "--gate"), "it is running".to_owned());
+        let (mut line, mut last) = (Waiting::new(&self.ui, "--gate"), "it is running".to_owned());
         let tries = async {
             loop {
                 line.show(&last);

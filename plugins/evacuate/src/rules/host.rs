@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use upkeep::{args::KubeArgs, ssh::SshArgs, velero::VeleroArgs};
+use upkeep::{args::KubeArgs, pods::ViaArgs, ssh::SshArgs, velero::VeleroArgs};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Operation {
@@ -52,6 +52,7 @@ pub struct HostOptions {
     /// The time limit of each step.
     pub limit: Duration,
     pub ssh: SshArgs,
+    pub via: ViaArgs,
     pub kube: KubeArgs,
     pub velero: VeleroArgs,
 }

@@ -29,7 +29,7 @@ use super::Script;
 /// What `sh` runs first. It is in single quotes, and the login shell can be csh or fish: so it has no single quote, `!`,
 /// backslash or line break. `r` reads exactly so many bytes, in large blocks; `head -c` of busybox would read more. `w`
 /// ends all processes after so many seconds, if its output is still open. Some systems have no `timeout`.
-const START: &str = concat!(
+pub(super) const START: &str = concat!(
     "LC_ALL=C; export LC_ALL; ",
     "r() { { test $(($1 % 65536)) = 0 || dd bs=$(($1 % 65536)) count=1 iflag=fullblock; } && ",
     "dd bs=65536 count=$(($1 / 65536)) iflag=fullblock; } 2>/dev/null; ",

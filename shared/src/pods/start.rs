@@ -1,0 +1,115 @@
+//! Starts a temporary pod, or says why it does not run.
+
+use std::{pin::pin, sync::atomic::Ordering, time::Duration};
+
+use futures::TryStreamExt as _;
+use k8s_openapi::api::core::v1::{Node, Pod};
+use kube::{
+    Api, ResourceExt as _,
+    api::{ListParams, PostParams},
+    runtime::{WatchStreamExt as _, watcher},
+};
+use serde_json::{from_value, json};
+
+use super::{NodePods, Role, SYSTEM, manifest};
+use crate::{Error, Result, ui::human_duration};
+
+const OTHER_IMAGE: &str = "add --node-image with an image that is on the node, such as its pause image";
+
+impl NodePods {
+    /// Returns the pod when it runs. The cluster deletes it after `lifetime`.
+    ///
+    /// # Errors
+    /// It is denied, or does not run within `patience`.
+    pub async fn start(&self, node: &str, role: Role, patience: Duration, lifetime: Duration) -> Result<Pod> {
+        let (node, image) = futures::try_join!(self.node(node), self.image(node))?;
+        let pod = manifest::pod(&node, role, &image, &self.run, lifetime.as_secs());
+        let create = async {
+            let job = from_value(manifest::job(&pod, lifetime.as_secs())).map_err(kube::Error::SerdeError)?;
+            // Otherwise only the controller of the Job would see a denial.
+            let trial = PostParams {
+                dry_run: true,
+                ..PostParams::default()
+            };
+            self.pods()
+                .create(&trial, &from_value(pod).map_err(kube::Error::SerdeError)?)
+                .await?;
+            self.is_used.store(true, Ordering::Relaxed);
+            self.jobs().create(&PostParams::default(), &job).await
+        };
+        let job = create.await.map_err(|error| self.explain(&error))?.name_any();
+        let mut state = "kube-controller-manager has not created it".to_owned();
+        let running = tokio::time::timeout(patience, self.wait(&job, &mut state)).await;
+        running.map_err(|_| {
+            Error::failed(format!(
+                "its temporary pod did not start in {}: {state}",
+                human_duration(patience)
+            ))
+        })?
+    }
+
+    async fn node(&self, name: &str) -> Result<Node> {
+        let params = ListParams::default().fields(&format!("metadata.name={name}"));
+        let found = Api::all(self.connection.client.clone()).list(&params).await;
+        found
+            .map_err(|error| self.explain(&error))?
+            .items
+            .pop()
+            .ok_or_else(|| Error::failed("its Node does not exist"))
+    }
+
+    async fn image(&self, node: &str) -> Result<String> {
+        if let Some(image) = &self.image {
+            return Ok(image.clone());
+        }
+        let params = ListParams::default().fields(&format!("spec.nodeName={node}"));
+        let found = Api::namespaced(self.connection.client.clone(), SYSTEM)
+            .list(&params)
+            .await;
+        manifest::trusted_image(&found.map_err(|error| self.explain(&error))?.items).ok_or_else(|| {
+            Error::failed("it runs no privileged pod of kube-system, whose image a temporary pod could use")
+                .hint(OTHER_IMAGE)
+        })
+    }
+
+    async fn wait(&self, job: &str, state: &mut String) -> Result<Pod> {
+        let mut pods = pin!(
+            watcher(
+                self.pods(),
+                watcher::Config::default().labels(&format!("job-name={job}"))
+            )
+            .applied_objects()
+        );
+        while let Some(pod) = pods
+            .try_next()
+            .await
+            .map_err(|error| Error::failed(error.to_string()))?
+        {
+            let status = json!(pod.status);
+            let container = &status["containerStatuses"][0]["state"];
+            container["waiting"]["reason"]
+                .as_str()
+                .unwrap_or("its kubelet has not accepted it")
+                .clone_into(state);
+            match status["phase"].as_str() {
+                Some("Running") if status["podIP"].is_string() => return Ok(pod),
+                Some("Failed" | "Succeeded") => {
+                    let why = status["message"]
+                        .as_str()
+                        .or(container["terminated"]["message"].as_str());
+                    return Err(Error::failed(format!(
+                        "its temporary pod has ended: {}",
+                        why.unwrap_or("it cannot run sleep")
+                    )));
+                }
+                _ if state.contains("Image") => {
+                    return Err(
+                        Error::failed(format!("it lacks the image of its temporary pod ({state})")).hint(OTHER_IMAGE),
+                    );
+                }
+                _ => {}
+            }
+        }
+        Err(Error::failed("the watch of its temporary pod has ended"))
+    }
+}
