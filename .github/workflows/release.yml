@@ -14,7 +14,7 @@ env:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 330
     # Tests with hosts need root, Debian, namespaces and cgroups. With CI set, a skipped test fails the run.
     container:
       image: rust:1.95.0-bookworm@sha256:6258907abe69656e41cd992e0b705cdcfabcbbe3db374f92ed2d47121282d4a1

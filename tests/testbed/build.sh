@@ -28,6 +28,8 @@ kube_flags+=" -X k8s.io/client-go/pkg/version.gitVersion=$kube"
 cni=github.com/containernetworking/plugins/plugins
 containerd=github.com/containerd/containerd/v2/cmd
 calico=github.com/projectcalico/calico
+cilium=github.com/cilium/cilium
+cilium_flags="-s -w -X $cilium/pkg/version.ciliumVersion=1.20.5"
 
 # program | module folder | package | linker flags | text in the version output of a suitable installed program | build tags
 # The build tag `cgo` enables cgo. With `incomplete`, go adds to the module files what they lack.
@@ -67,6 +69,14 @@ programs=(
 	"velero|velero|github.com/vmware-tanzu/velero/cmd/velero|-s -w|no version"
 	"velero-aws|velero-aws|github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws|-s -w|no version"
 	"gofakes3|s3|github.com/johannesboyne/gofakes3/cmd/gofakes3|-s -w|no version"
+	"calico-node|calico|$calico/node/cmd/calico-node|-s -w|no version|incomplete"
+	"calico-install|calico|$calico/cni-plugin/cmd/install|-s -w|no version|incomplete"
+	"coredns|cilium|./coredns|-s -w|no version"
+	"helm|cilium|helm.sh/helm/v4/cmd/helm|-s -w|no version"
+	"cilium-agent|cilium|$cilium/daemon|$cilium_flags|no version"
+	"cilium-dbg|cilium|$cilium/cilium-dbg|$cilium_flags|no version"
+	"cilium-cni|cilium|$cilium/plugins/cilium-cni|$cilium_flags|no version"
+	"cilium-operator-generic|cilium|$cilium/operator|$cilium_flags|no version|ipam_provider_operator"
 	"etcd-3.7.0|etcd-3.7.0|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.7.0"
 )
 
@@ -74,6 +84,7 @@ control_plane="etcd kwok kube-apiserver kube-controller-manager kube-scheduler k
 etcds="etcd etcdctl etcdutl etcd-3.5 etcd-3.5.21 etcd-3.6.5 etcd-3.7"
 cni_plugins="cni-bandwidth cni-host-local cni-loopback cni-portmap"
 nodes="containerd containerd-shim-runc-v2 ctr crictl runc kubelet calico calico-felix $cni_plugins"
+networks="calico-node calico-install coredns helm cilium-agent cilium-dbg cilium-cni cilium-operator-generic"
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
 die() {
@@ -96,7 +107,7 @@ version_of() { # name, path
 	kubectl) "$2" version --client ;;
 	kubeadm) "$2" version --output short ;;
 	krew) "$2" version | tr -s ' ' ;;
-	validate-krew-manifest | containerd* | ctr | runc | cni-*) ;;
+	validate-krew-manifest | containerd* | ctr | runc | cni-* | calico-* | cilium-*) ;;
 	*) "$2" --version ;;
 	esac 2>/dev/null || true
 }
@@ -173,6 +184,11 @@ build() { # name, folder, package, flags, target, tags
 	if [ "$1" = calico ]; then
 		# Its source code has the manifest with which users install it.
 		cp -f "$(cd "$module" && GOFLAGS=-mod=mod go list -m -f '{{.Dir}}' "$calico")/manifests/calico.yaml" "${5%/*}/"
+	fi
+	if [ "$1" = cilium-agent ]; then
+		# The chart, the scripts of its image, and the BPF programs that it compiles when it runs.
+		(cd "$(cd "$module" && go list -m -f '{{.Dir}}' "$cilium")" &&
+			cp -rf bpf install/kubernetes/cilium plugins/cilium-cni/*.sh images/cilium/init-container.sh "${5%/*}/")
 	fi
 	mv "$part" "$5"
 	say "  done in $((SECONDS - started)) s"
@@ -268,12 +284,13 @@ test | kubeadm)
 	prepare_etcd_faults
 	install_tool bpftool bpftool "remove BPF programs from cgroups"
 	install_tool curl curl "need nodes without crictl"
+	install_tool ping iputils-ping "send packets between pods"
 	install_tool busybox busybox "run the scripts for nodes with its shell"
 	chosen="$control_plane $etcds krew validate-krew-manifest"
 	[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl calico calico-felix cni-bridge $cni_plugins"
 	if prepare_nodes; then
 		chosen+=" $nodes"
-		[ "$part" = test ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5 velero velero-aws gofakes3"
+		[ "$part" = test ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5 velero velero-aws gofakes3 $networks"
 	fi
 	;;
 *) die "unknown argument: $part" "usage: build.sh [control-plane|etcd|nodes|kubeadm|gate]" ;;
@@ -330,6 +347,8 @@ if is_chosen kubeadm; then
 	mkdir -p "$bed/etcd/usr/local/bin"
 	for name in etcd etcdctl etcdutl; do cp -L "$bin/$name-3.5" "$bed/etcd/usr/local/bin/$name"; done
 	"$here/archive.sh" localhost/etcd:3.5 '' "$bed/etcd" "$bin/etcd-3.5.tar"
+	install_tool clang-19 clang-19 "need Cilium"
+	"$here/kubeadm/networks.sh" "$bin" "$store" || say "warning: cannot create the images of Calico and Cilium"
 	install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
 	if image=$("$here/kubeadm/image.sh" "$bin" "$store"); then
 		ln -sfn "${image#"$bed/"}" "$bed/kubeadm-host"

@@ -107,14 +107,14 @@ impl Live {
         self.child.id()
     }
 
-    /// Waits for the end, and fails after eight minutes. The API server itself can count a pod as disrupted for two
+    /// Waits for the end, and fails after twelve minutes. The API server itself can count a pod as disrupted for two
     /// minutes after a lost eviction (`DeletionTimeout` of the disruption controller).
     #[track_caller]
     pub fn finish(mut self) -> Ran {
         let began = Instant::now();
         while self.is_running() {
             assert!(
-                began.elapsed() < Duration::from_secs(480),
+                began.elapsed() < Duration::from_secs(720),
                 "the run does not end:\n{}",
                 self.said()
             );

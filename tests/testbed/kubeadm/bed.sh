@@ -5,6 +5,7 @@
 #
 #   bed.sh run [worker]     runs until the end of stdin (Ctrl-D). When the cluster is ready, it prints the ID of the first process
 #                           in the outer namespaces, the folder of the cluster, its cgroup, and the image of its hosts
+#   bed.sh run small        the same with one control plane and two workers
 #
 # Needs root, and the image of ../build.sh. OLD_ETCD can name the container image of etcd 3.5.
 set -euo pipefail
@@ -132,8 +133,9 @@ kubeadm_on() { # host, command, further arguments; the configuration is on stdin
 }
 
 form_cluster() { # [worker]
-	local name number booting=()
-	for name in cp1 cp2 cp3 ${1:+w1}; do
+	local name number booting=() others="cp2 cp3 ${1:+w1}"
+	[ "$1" != small ] || export others="w1 w2" SMALL=1
+	for name in cp1 $others; do
 		boot $name &
 		booting+=($!)
 	done
@@ -145,10 +147,10 @@ form_cluster() { # [worker]
 		sed "s|https://10.77.0.1:|https://10.77.0.1$number:|" "$BED/admin.kubeconfig" >"$BED/admin-cp$number.kubeconfig"
 	done
 	# One after another, because etcd accepts one new member at a time. The worker is last, so that its pod network is the last one.
-	for name in cp2 cp3 ${1:+w1}; do
+	for name in $others; do
 		say "kubeadm join on $name"
 		number=1${name#cp}
-		[ $name != w1 ] || number=21
+		[[ $name != w* ]] || number=2${name#w}
 		join_config $name "$number" | kubeadm_on $name join
 	done
 	kubectl=("$IMAGE/root/usr/bin/kubectl" --kubeconfig "$BED/admin.kubeconfig")

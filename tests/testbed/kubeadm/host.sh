@@ -16,8 +16,8 @@ name=$2
 disk=$BED/hosts/$name
 case $name in
 cp[123]) number=${name#cp} ;;
-w1) number=11 ;;
-*) echo "error: unknown host $name; the hosts are cp1, cp2, cp3 and w1" >&2 && exit 2 ;;
+w[12]) number=1${name#w} ;;
+*) echo "error: unknown host $name; the hosts are cp1, cp2, cp3, w1 and w2" >&2 && exit 2 ;;
 esac
 address=10.77.0.$((10 + number))
 

@@ -79,9 +79,9 @@ echo 1 >/proc/sys/net/ipv4/ip_forward
 
 # The pod network: a bridge on each host, and routes to the others. kube-controller-manager assigns these networks to the nodes
 # in the order in which they join.
-pod_network() { echo "10.88.$(($1 > 10 ? 3 : $1 - 1)).0/24"; }
+pod_network() { echo "10.88.$(($1 > 10 ? $1 - 8 : $1 - 1)).0/24"; }
 number=$((${address##*.} - 10))
-for other in 1 2 3 11; do
+for other in 1 2 3 11 ${SMALL:+12}; do
 	[ "$other" -eq "$number" ] || ip route add "$(pod_network $other)" via "10.77.0.$((10 + other))"
 done
 cat >"$root/etc/cni/net.d/10-testbed.conflist" <<CONFLIST

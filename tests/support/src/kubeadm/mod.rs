@@ -6,6 +6,7 @@
 //! program that started it, even if that is killed.
 
 mod host;
+mod networks;
 mod operator;
 mod users;
 
@@ -63,18 +64,18 @@ impl Kubeadm {
 
     /// Starts three control planes: `cp1`, `cp2`, `cp3`. Returns when all nodes and pods are Ready.
     pub fn up() -> Self {
-        Self::start(false, "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
+        Self::start(None, "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
     }
 
     /// The same with a worker, `w1`.
     pub fn with_worker() -> Self {
-        Self::start(true, "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
+        Self::start(Some("worker"), "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
     }
 
     /// Three control planes with the server and the tools of etcd 3.5.
     pub fn with_etcd_3_5() -> Self {
         let image = binaries::find("etcd-3.5.tar").unwrap_or_else(|e| panic!("{e:#}"));
-        let cluster = Self::start(false, &image.to_string_lossy())
+        let cluster = Self::start(None, &image.to_string_lossy())
             .unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"));
         assert!(
             cluster
@@ -85,12 +86,9 @@ impl Kubeadm {
         cluster
     }
 
-    fn start(worker: bool, old_etcd: &str) -> Result<Self> {
+    fn start(shape: Option<&str>, old_etcd: &str) -> Result<Self> {
         let mut command = Command::new(scripts().join("bed.sh"));
-        command
-            .env("OLD_ETCD", old_etcd)
-            .arg("run")
-            .args(worker.then_some("worker"));
+        command.env("OLD_ETCD", old_etcd).arg("run").args(shape);
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut bed = spawn(command).context("failed to start bed.sh")?;
         let mut line = String::new();
@@ -109,7 +107,7 @@ impl Kubeadm {
                 ("CGROUP", cgroup.to_owned()),
                 ("IMAGE", image.to_owned()),
             ],
-            worker,
+            worker: shape.is_some(),
             _marked: marked_on_panic(&dir),
             dir,
         })
