@@ -10,10 +10,14 @@ mod state;
 
 #[path = "cni-purge/calico.rs"]
 mod calico;
+#[path = "cni-purge/cilium.rs"]
+mod cilium;
 #[path = "cni-purge/doctor.rs"]
 mod doctor;
 #[path = "cni-purge/faults.rs"]
 mod faults;
+#[path = "cni-purge/fix.rs"]
+mod fix;
 #[path = "cni-purge/input.rs"]
 mod input;
 #[path = "cni-purge/installed.rs"]
@@ -34,7 +38,13 @@ mod objects;
 mod old_hosts;
 #[path = "cni-purge/plugin_errors.rs"]
 mod plugin_errors;
+#[path = "cni-purge/probe.rs"]
+mod probe;
 #[path = "cni-purge/rescue.rs"]
 mod rescue;
 #[path = "cni-purge/scenarios.rs"]
 mod scenarios;
+#[path = "cni-purge/small.rs"]
+mod small;
+#[path = "cni-purge/via_pod.rs"]
+mod via_pod;

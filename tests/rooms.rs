@@ -36,9 +36,13 @@ const FINALIZE: &[&[&str]] = &[
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
 const CNI_PURGE: &[&[&str]] = &[
     &["checks"],
-    &["render", "cli"],
+    &["cli"],
     &["access", "act"],
-    &["purge"],
+    &["change"],
+    &["probe"],
+    &["render"],
+    &["purge", "doctor"],
+    &["fix", "replace"],
     &["run"],
 ];
 const ETCD_STATUS: &[&[&str]] = &[

@@ -41,3 +41,10 @@ rules:
   - apiGroups: [helm.cattle.io]
     resources: [helmcharts]
     verbs: [list]
+  # For --probe: the Service of DNS, and the namespaces in which a policy can deny packets.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [list]
+  - apiGroups: [networking.k8s.io, crd.projectcalico.org, projectcalico.org, cilium.io]
+    resources: [networkpolicies, globalnetworkpolicies, ciliumnetworkpolicies, ciliumclusterwidenetworkpolicies]
+    verbs: [list]

@@ -50,6 +50,7 @@ pub fn with_calico(test: impl FnOnce(&Bed<'_>)) {
         &[
             "cni-purge",
             "cni-purge-rescue",
+            "node-pods",
             "evacuate-look",
             "evacuate-empty",
             "evacuate-lock",
@@ -86,6 +87,10 @@ fn without_bridge(host: &TestHost) -> Vec<String> {
 impl Bed<'_> {
     pub fn purge(&self, args: &[&str]) -> Ran {
         run(self.cluster, &self.login, &[&["calico"], args].concat())
+    }
+
+    pub fn doctor(&self, args: &[&str]) -> Ran {
+        run(self.cluster, &self.login, &[&["doctor"], args].concat())
     }
 
     pub fn begin(&self) -> Live {

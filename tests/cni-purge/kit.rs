@@ -99,10 +99,13 @@ impl Node {
         write_config(self.host(), name, &[json!({"type": plugin})]);
     }
 
+    pub fn login(&self) -> Vec<String> {
+        [self.bed.sudo_flags(), self.bed.addresses()].concat()
+    }
+
     /// Runs `doctor` on the node, as a user with sudo.
     pub fn doctor(&self, args: &[&str]) -> Ran {
-        let login = [self.bed.sudo_flags(), self.bed.addresses()].concat();
-        run(api_server(), &login, &[&["doctor", "--node=cp1"], args].concat())
+        run(api_server(), &self.login(), &[&["doctor", "--node=cp1"], args].concat())
     }
 
     /// The only finding of a check.

@@ -310,3 +310,28 @@
     updated, and new pods there can be unreachable.
   fix: Read its log or its Events with the command in the hint. Other findings about the node can name the reason.
   sources: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/]
+
+- id: C30
+  title: Packets between pods get lost
+  levels: CRIT
+  meaning: >-
+    With --probe, pods send small and full-size packets to pods on other nodes, and nodes to their own pods. The finding names
+    where a lost one has stopped: a link, a route, proxy_arp, forwarding, a filter rule, an address conflict, or the MTU.
+  fix: Follow the hint, and probe again. One cause can hide the next.
+  sources: [https://kubernetes.io/docs/concepts/services-networking/]
+
+- id: C31
+  title: Pods cannot connect to a Service
+  levels: CRIT
+  meaning: >-
+    With --probe, a pod on each node connects to the Service kubernetes. The finding says if IPVS or the rules of kube-proxy
+    lack it.
+  fix: Read the log of kube-proxy on the node.
+  sources: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/]
+
+- id: C32
+  title: DNS does not answer pods
+  levels: CRIT
+  meaning: With --probe, a pod on each node asks the DNS Service of the cluster for the name of its address.
+  fix: Start the pods of DNS, or read their log.
+  sources: [https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/]

@@ -1,5 +1,6 @@
 //! Reads the cluster and its nodes at the same time.
 
+mod chosen;
 mod pending;
 
 use std::{
@@ -8,30 +9,26 @@ use std::{
 };
 
 use futures::future::join_all;
-use k8s_openapi::api::core::v1::Node;
-use kube::{Api, ResourceExt as _, api::ListParams};
+use kube::ResourceExt as _;
 use upkeep::{
     Error, Result,
-    client::{Agent, Connection, Limits, Options, connect_with, pages},
+    client::{Agent, Connection, Limits, Options, connect_with},
+    pods::NodePods,
     ssh::{Host, Hosts, address},
-    ui::{Ui, command, escape, human_duration, list, quoted, rerun},
+    ui::{Ui, escape, human_duration, rerun},
 };
 
+use self::chosen::{check_names, named, nodes, outside};
 pub use self::pending::Pending;
 use crate::{
     catalogue::Catalogue,
     cli::Cli,
     decide::{address::other_machine, claim::blocks},
-    facts::{Cluster, Machine},
-    gather::{self, cluster::is_without_linux, identity::Logins, node::Seen},
+    facts::{Cluster, Local, Machine},
+    gather::{self, identity::Logins, node::Seen},
 };
 
-/// Objects in one page of a list.
-const PAGE: u32 = 500;
-/// How many nodes a hint names.
-const NAMED: usize = 10;
-
-const WITHOUT_SSH: &str = "or re-run with --no-ssh, which uses only the API server";
+const WITHOUT_SSH: &str = "or re-run with --no-ssh, which uses only the API server, or with --via=pod";
 
 const AGENT: Agent = Agent {
     name: "kubectl-cni-purge",
@@ -44,6 +41,8 @@ pub struct Access {
     pub connection: Option<Connection>,
     /// Nothing with `--no-ssh`.
     pub hosts: Option<Hosts>,
+    /// For `--via=pod` and probes.
+    pub pods: Option<NodePods>,
     /// What the API server knows.
     pub cluster: Cluster,
     /// The state of each node. Empty with `--no-ssh`.
@@ -53,11 +52,107 @@ pub struct Access {
 }
 
 impl Access {
+    /// Reads nothing yet.
+    async fn open(cli: &Cli, ui: &Ui) -> Result<Self> {
+        let connection = match cli.removal.no_cluster {
+            true => None,
+            false => Some(
+                connect(cli, ui)
+                    .await
+                    .map_err(|error| error.hint(without_cluster(cli)))?,
+            ),
+        };
+        let pods = connection
+            .as_ref()
+            .map(|connection| NodePods::new(connection, &cli.kube, &cli.via));
+        let hosts = match cli.no_ssh {
+            true => {
+                ui.note(
+                    "without SSH, only the API server is read: no links, routes, iptables rules, files or sandboxes",
+                );
+                None
+            }
+            false if cli.via.is_pod() => pods.as_ref().map(Hosts::in_pods),
+            false => Some(Hosts::new(&cli.ssh, ui).map_err(|error| match cli.is_removal() {
+                true => error,
+                false => error.hint(WITHOUT_SSH),
+            })?),
+        };
+        Ok(Self {
+            connection,
+            hosts,
+            pods,
+            cluster: Cluster::default(),
+            machines: Vec::new(),
+            seen: BTreeMap::new(),
+        })
+    }
+
+    /// For work that can start temporary pods. It has to read the nodes itself.
+    pub async fn with<T>(cli: &Cli, ui: &Ui, work: impl AsyncFnOnce(&mut Self) -> Result<T>) -> Result<T> {
+        let mut access = Self::open(cli, ui).await?;
+        match access.pods.clone().filter(|_| cli.via.is_pod() || cli.probe) {
+            Some(pods) => pods.around(ui, work(&mut access)).await,
+            None => work(&mut access).await,
+        }
+    }
+
+    /// Replaces all that was read before.
+    pub async fn read(&mut self, cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<()> {
+        let (mut cluster, read) = Box::pin(read_all(
+            cli,
+            ui,
+            self.connection.as_ref(),
+            self.hosts.as_ref(),
+            catalogue,
+        ))
+        .await?;
+        let (mut machines, seen): (Vec<Machine>, Vec<Seen>) = read.into_iter().unzip();
+        let seen = machines.iter().map(|machine| machine.node.clone()).zip(seen).collect();
+        for machine in &mut machines {
+            let mut given = cli.ssh.ssh_hosts.iter();
+            if !given.any(|(node, _)| *node == machine.node)
+                && let Some(error) = other_machine(machine, &cluster)
+            {
+                machine.local = Err(error);
+            }
+        }
+        if cli.no_ssh && !cluster.unread.contains_key("nodes") {
+            check_names(cli, &cluster.nodes.iter().map(|node| node.name.clone()).collect())?;
+        }
+        let blocks = blocks(&machines, &cluster, catalogue);
+        cluster.ranges.extend(blocks);
+        (self.cluster, self.machines, self.seen) = (cluster, machines, seen);
+        Ok(())
+    }
+
+    pub fn api(&self) -> Result<&Connection> {
+        self.connection
+            .as_ref()
+            .ok_or_else(|| Error::usage("this command needs an API server"))
+    }
+
+    /// The nodes that were read as root, by name.
+    pub fn locals(&self) -> impl Iterator<Item = (&str, &Local)> {
+        self.machines.iter().filter_map(|machine| {
+            Some((
+                machine.node.as_str(),
+                machine.local.as_ref().ok().filter(|local| local.is_root)?,
+            ))
+        })
+    }
+
     /// The connection to a node.
     pub fn host(&self, node: &str) -> Option<Host> {
         let machine = self.machines.iter().find(|machine| machine.node == node)?;
         let hosts = self.hosts.as_ref()?;
         Some(hosts.host(&machine.node, &machine.address))
+    }
+
+    /// The same for a node that has to be changed.
+    pub fn reach(&self, node: &str) -> Result<Host> {
+        self.host(node)
+            .ok_or_else(|| Error::failed(format!("node {node} was not read")))
     }
 
     /// Also reads how the CNI plugins of the nodes run, and how they log in to the API server.
@@ -79,47 +174,9 @@ impl Access {
 /// # Errors
 /// An invalid kubeconfig, no `ssh`, or no list of nodes.
 pub async fn read(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Access> {
-    let connection = match cli.removal.no_cluster {
-        true => None,
-        false => Some(
-            connect(cli, ui)
-                .await
-                .map_err(|error| error.hint(without_cluster(cli)))?,
-        ),
-    };
-    let hosts = match cli.no_ssh {
-        true => {
-            ui.note("without SSH, only the API server is read: no links, routes, iptables rules, files or sandboxes");
-            None
-        }
-        false => Some(Hosts::new(&cli.ssh, ui).map_err(|error| match cli.is_removal() {
-            true => error,
-            false => error.hint(WITHOUT_SSH),
-        })?),
-    };
-    let (mut cluster, read) = read_all(cli, ui, connection.as_ref(), hosts.as_ref(), catalogue).await?;
-    let (mut machines, seen): (Vec<Machine>, Vec<Seen>) = read.into_iter().unzip();
-    let seen = machines.iter().map(|machine| machine.node.clone()).zip(seen).collect();
-    for machine in &mut machines {
-        let mut given = cli.ssh.ssh_hosts.iter();
-        if !given.any(|(node, _)| *node == machine.node)
-            && let Some(error) = other_machine(machine, &cluster)
-        {
-            machine.local = Err(error);
-        }
-    }
-    if cli.no_ssh && !cluster.unread.contains_key("nodes") {
-        check_names(cli, &cluster.nodes.iter().map(|node| node.name.clone()).collect())?;
-    }
-    let blocks = blocks(&machines, &cluster, catalogue);
-    cluster.ranges.extend(blocks);
-    Ok(Access {
-        connection,
-        hosts,
-        cluster,
-        machines,
-        seen,
-    })
+    let mut access = Access::open(cli, ui).await?;
+    access.read(cli, ui, catalogue).await?;
+    Ok(access)
 }
 
 /// A hint if the user may mean machines whose cluster does not exist any more. Otherwise empty.
@@ -193,7 +250,7 @@ async fn machines(
         let (address, _) = address(node, &cli.ssh.ssh_hosts).unwrap_or_default();
         let host = hosts.host(&name, &address);
         let work = async {
-            match cli.is_removal() {
+            match cli.is_removal() && cli.removal.replace_with.is_none() {
                 true => gather::node::read_with_output(&host, &patterns, cli.timeout).await,
                 false => (gather::node::read(&host, &patterns, cli.timeout).await, Vec::new()),
             }
@@ -208,94 +265,6 @@ async fn machines(
         )
     });
     Ok(join_all(reads).await)
-}
-
-/// The nodes of the cluster, and those that only the command line names: a machine can have left the cluster, and the
-/// API server can be down. With `--node`, only these.
-async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<Node>> {
-    let chosen = cli.chosen_nodes();
-    let is_wanted = |node: &Node| match chosen.is_empty() {
-        true => !is_without_linux(node.labels()),
-        false => chosen.contains(&node.name_any().as_str()),
-    };
-    let api: Api<Node> = Api::all(connection.client.clone());
-    let mut known = BTreeSet::new();
-    let listed = pages(
-        async |page| api.list(&page).await,
-        ListParams::default(),
-        PAGE,
-        |_, node| {
-            known.insert(node.name_any());
-            is_wanted(&node).then_some(node)
-        },
-    )
-    .await;
-    if listed.is_ok() {
-        check_names(cli, &known)?;
-    }
-    let named = named(cli);
-    let mut nodes = match listed {
-        Ok(nodes) => nodes,
-        Err(error) if named.is_empty() => {
-            let hint = match cli.is_removal() {
-                // It would be refused.
-                true => format!(
-                    "a removal needs the API server: '{}' has to work first",
-                    command("kubectl get nodes", [])
-                ),
-                false => "if the API server is down, name the nodes with --ssh-host=NODE=ADDRESS".to_owned(),
-            };
-            return Err(connection.explain(&error).hint(hint));
-        }
-        Err(error) => {
-            let reason = escape(&connection.explain(&error).to_string());
-            ui.warning(&format!("connecting only to the nodes that you name: {reason}"));
-            Vec::new()
-        }
-    };
-    for name in named {
-        if !nodes.iter().any(|node| node.name_any() == name) {
-            nodes.push(outside(name));
-        }
-    }
-    nodes.sort_by_key(|node| node.name_any());
-    match nodes.is_empty() {
-        true => Err(Error::failed("the cluster has no nodes").hint("name machines with --ssh-host=NODE=ADDRESS")),
-        false => Ok(nodes),
-    }
-}
-
-/// The nodes that the command line names.
-fn named(cli: &Cli) -> Vec<&str> {
-    match cli.nodes.is_empty() {
-        true => cli.ssh.ssh_hosts.iter().map(|(node, _)| node.as_str()).collect(),
-        false => cli.chosen_nodes(),
-    }
-}
-
-/// A machine without a Node object.
-fn outside(name: &str) -> Node {
-    let mut node = Node::default();
-    node.metadata.name = Some(name.to_owned());
-    node
-}
-
-/// Fails if `--node` names a node that is neither in the cluster nor in `--ssh-host`.
-fn check_names(cli: &Cli, known: &BTreeSet<String>) -> Result<()> {
-    let has_address = |name: &str| cli.ssh.ssh_hosts.iter().any(|(node, _)| node == name);
-    let mut chosen = cli.chosen_nodes().into_iter();
-    let Some(unknown) = chosen.find(|name| !known.contains(*name) && !has_address(name)) else {
-        return Ok(());
-    };
-    let mut error = Error::usage(format!("node {unknown:?} not found"));
-    if !known.is_empty() {
-        error = error.hint(format!("nodes of the cluster are: {}", list(known, NAMED)));
-    }
-    if !cli.no_ssh {
-        let flag = quoted(&format!("--ssh-host={unknown}=ADDRESS"));
-        error = error.hint(format!("for a machine outside the cluster, add {flag}"));
-    }
-    Err(error)
 }
 
 /// Requests to the API server end with `--timeout`, unless `--request-timeout` is set.

@@ -5,6 +5,9 @@ use upkeep::{Error, Result};
 
 const CHECKS: &str = include_str!("../knowledge/checks.yaml");
 
+/// The checks of `--probe`: pods, the Service, DNS.
+pub const PROBED: [&str; 3] = ["C30", "C31", "C32"];
+
 /// One check.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
@@ -105,7 +108,7 @@ mod tests {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/cni/src/decide/doctor");
         let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
         let files = files.filter(|file| file.is_file());
-        let mut used = BTreeSet::new();
+        let mut used = BTreeSet::from(PROBED.map(str::to_owned));
         for file in files {
             let text = fs::read_to_string(file).unwrap();
             let code = text.split("#[cfg(test)]").next().unwrap_or_default();

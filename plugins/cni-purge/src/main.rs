@@ -1,10 +1,15 @@
 //! `kubectl cni-purge`: the CNIs of each node, what is wrong with the pod network, and the removal of a CNI.
 
 mod access;
+mod change;
 mod checks;
 mod cli;
+mod doctor;
+mod fix;
+mod probe;
 mod purge;
 mod render;
+mod replace;
 mod run;
 
 use std::process::ExitCode;

@@ -1,6 +1,6 @@
 //! Removes a CNI: reads everything, shows what will happen, asks, saves, removes, and checks the result.
 
-mod installed;
+pub mod installed;
 mod remove;
 
 use std::{cell::Cell, pin::pin, time::Duration};
@@ -31,7 +31,7 @@ use crate::{
 
 /// How many tools a warning names.
 const OWNERS: usize = 5;
-const CONTINUE: &str = "re-run the same command to continue";
+pub const CONTINUE: &str = "re-run the same command to continue";
 
 /// Removes a CNI, or shows what a removal would do.
 ///
@@ -110,7 +110,7 @@ fn wanted<'a>(cli: &Cli, catalogue: &'a Catalogue, cni: &str, mode: Option<Mode>
 }
 
 /// Fails if there is a refusal.
-fn refuse(title: &str, refusals: Vec<Refusal>) -> Result<()> {
+pub fn refuse(title: &str, refusals: Vec<Refusal>) -> Result<()> {
     if refusals.is_empty() {
         return Ok(());
     }
@@ -126,7 +126,7 @@ fn refused(title: &str) -> Error {
 }
 
 /// A removal after everything was read.
-struct Run<'a> {
+pub struct Run<'a> {
     cli: &'a Cli,
     ui: &'a Ui,
     access: &'a Access,

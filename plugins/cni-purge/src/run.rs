@@ -1,24 +1,22 @@
 //! Runs the command: list, doctor, explain, or the removal of a CNI.
 
+use std::mem::take;
+
 use clap::CommandFactory as _;
 use upkeep::{Error, Exit, Result, client::log_to_stderr, output::Format, ui::Ui};
 
 use crate::{
-    access::{self, Access},
+    access::Access,
     catalogue::Catalogue,
     checks,
     cli::{Cli, Wanted},
     decide::{
-        doctor::diagnose,
-        finding::Level,
         list::{self, List, State},
-        unread::{Unread, unread},
+        unread::unread,
     },
-    purge, render,
+    doctor::{Doctor, completeness},
+    fix, purge, render, replace,
 };
-
-/// The checks of `doctor` that ask CNI plugins, or the API server about them.
-const PLUGIN_CHECKS: [&str; 5] = ["C02", "C05", "C13", "C15", "C18"];
 
 /// Runs the command.
 ///
@@ -26,13 +24,26 @@ const PLUGIN_CHECKS: [&str; 5] = ["C02", "C05", "C13", "C15", "C18"];
 /// Invalid arguments or files, or no access to the cluster.
 pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     log_to_stderr(cli.kube.verbosity, ui);
+    cli.via
+        .check(&cli.ssh, cli.is_removal().then_some("the removal of a CNI"))?;
     match cli.wanted()? {
         Wanted::Help => {
             ui.document(&Cli::command().render_help().to_string());
             Ok(Exit::Done)
         }
         Wanted::List(cnis) => show_list(cli, ui, cnis).await,
-        Wanted::Doctor => doctor(cli, ui).await,
+        Wanted::Doctor => {
+            let catalogue = &catalogue(cli)?;
+            let doctor = Doctor { cli, ui, catalogue };
+            Access::with(cli, ui, async |access| match cli.fix {
+                true => Box::pin(fix::run(doctor, access)).await,
+                false => doctor.run(access).await,
+            })
+            .await
+        }
+        Wanted::Remove(..) if cli.removal.replace_with.is_some() => {
+            Box::pin(replace::run(cli, ui, &catalogue(cli)?)).await
+        }
         Wanted::Explain(word) => explain(cli, ui, word),
         Wanted::Remove(cni, mode) => purge::run(cli, ui, &catalogue(cli)?, cni, mode).await,
     }
@@ -54,7 +65,11 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
         let error = Error::usage(format!("unknown CNI {name:?}")).hint(cli.guess(name, &[], &catalogue));
         return Err(error.hint("'kubectl cni-purge explain' lists all CNIs"));
     }
-    let Access { cluster, machines, .. } = access::read(cli, ui, &catalogue).await?;
+    let (cluster, machines) = Access::with(cli, ui, async |access| {
+        access.read(cli, ui, &catalogue).await?;
+        Ok((take(&mut access.cluster), take(&mut access.machines)))
+    })
+    .await?;
     let format = cli.output.unwrap_or_default();
     let nodes = cli.chosen_nodes();
     let mut rows = list::rows(&machines, &cluster, &catalogue);
@@ -70,35 +85,6 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
     let exit = completeness(&unread);
     let list = List::new(rows, &machines, &cli.flags());
     render::list::show(ui, format, &list, &unread, exit)
-}
-
-async fn doctor(cli: &Cli, ui: &Ui) -> Result<Exit> {
-    let catalogue = catalogue(cli)?;
-    let is_wanted = |id: &str| {
-        let names = |ids: &[String]| ids.iter().any(|known| known == id);
-        (cli.only.is_empty() || names(&cli.only)) && !names(&cli.skip)
-    };
-    let mut access = access::read(cli, ui, &catalogue).await?;
-    if PLUGIN_CHECKS.into_iter().any(is_wanted) {
-        access.read_plugins(cli, ui, &catalogue).await;
-    }
-    let Access { cluster, machines, .. } = access;
-    let mut findings = diagnose(&machines, &cluster, &catalogue, &cli.chosen_nodes(), &cli.flags());
-    findings.retain(|found| is_wanted(found.id));
-    let unread = unread(&machines, &cluster);
-    let exit = match findings.iter().any(|finding| finding.level >= Level::Warn) {
-        true => Exit::Failed,
-        false => completeness(&unread),
-    };
-    render::doctor::show(ui, cli.output.unwrap_or_default(), &findings, &unread, exit)
-}
-
-/// The exit code if there is no problem: it shows whether everything important could be read.
-fn completeness(unread: &[Unread]) -> Exit {
-    match unread.iter().any(|unread| unread.level >= Level::Warn) {
-        true => Exit::Incomplete,
-        false => Exit::Done,
-    }
 }
 
 fn explain(cli: &Cli, ui: &Ui, word: Option<&str>) -> Result<Exit> {

@@ -3,7 +3,7 @@
 use upkeep::{Error, Result, args::meant, ssh::SshArgs, ui::quoted};
 
 use super::{Cli, removal::RemovalArgs};
-use crate::{catalogue::Catalogue, decide::target::Mode};
+use crate::{catalogue::Catalogue, checks, decide::target::Mode};
 
 /// All commands except the removal of a CNI.
 pub const COMMANDS: [&str; 3] = ["doctor", "explain", "list"];
@@ -32,7 +32,7 @@ impl Cli {
     pub fn wanted(&self) -> Result<Wanted<'_>> {
         let hint = "see 'kubectl cni-purge --help' for usage";
         let usage = |text: &str| Err(Error::usage(text).hint(hint));
-        let has_ssh_options = self.ssh != SshArgs::default();
+        let has_ssh_options = self.ssh != SshArgs::default() || self.via.via.is_some();
         if self.no_ssh && has_ssh_options {
             return usage("--no-ssh cannot be combined with other SSH options");
         }
@@ -44,8 +44,25 @@ impl Cli {
         if !(self.only.is_empty() && self.skip.is_empty()) && words != ["doctor"] {
             return usage("--only and --skip choose checks: they belong to doctor");
         }
+        if (self.probe || self.fix) && words != ["doctor"] {
+            return usage("--probe and --fix belong to doctor");
+        }
+        if !self.probe && self.only.iter().any(|id| checks::PROBED.contains(&id.as_str())) {
+            return usage("this check sends packets: add --probe");
+        }
+        let allowed = match self.fix {
+            true => RemovalArgs {
+                yes: self.removal.yes,
+                dry_run: self.removal.dry_run,
+                ..RemovalArgs::default()
+            },
+            false => RemovalArgs::default(),
+        };
         let is_other = matches!(words.as_slice(), [] | ["list" | "doctor" | "explain", ..]);
-        if is_other && self.removal != RemovalArgs::default() {
+        if words == ["doctor"] && !self.fix && (self.removal.yes || self.removal.dry_run.is_some()) {
+            return usage("--yes and --dry-run need the name of a CNI, or doctor --fix");
+        }
+        if is_other && self.removal != allowed {
             return usage("removal options, such as --yes and --dry-run, need the name of a CNI, and no command");
         }
         match words.as_slice() {
@@ -64,6 +81,9 @@ impl Cli {
             [_] if self.no_ssh => usage("a CNI is removed from nodes by SSH: remove --no-ssh"),
             [_] if self.removal.no_cluster && (!self.removal.nodes_only || self.ssh.ssh_hosts.is_empty()) => {
                 usage("--no-cluster needs --nodes-only and --ssh-host=NAME=ADDRESS")
+            }
+            [cni] if self.removal.replace_with.is_some() && !cni.eq_ignore_ascii_case("calico") => {
+                usage("--replace-with works only for calico; otherwise install the next CNI, and remove this flag")
             }
             [cni] => Ok(Wanted::Remove(cni, self.removal.mode())),
             [first, second, ..] => Err(self.unexpected(first, second).hint(hint)),

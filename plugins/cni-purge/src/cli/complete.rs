@@ -42,7 +42,9 @@ pub fn without_refused_flags(command: Command) -> Command {
 /// Whether [`super::Cli::wanted`] refuses a flag. `word` is a command or a CNI.
 fn is_refused(word: &str, flag: &str) -> bool {
     match flag {
-        "only" | "skip" => word != "doctor",
+        "only" | "skip" | "probe" | "fix" => word != "doctor",
+        "replace_with" | "ignore_preflight_errors" => word != "calico",
+        "via" | "node_image" | "step_timeout" => word == "explain",
         "nodes_only"
         | "rescue"
         | "yes"

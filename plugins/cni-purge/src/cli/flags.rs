@@ -21,6 +21,8 @@ impl Cli {
     fn access(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
         let mut flags = given_flags(&["catalogue"]);
         flags.extend(self.ssh.flags(is_wanted));
+        // These commands are removals, which need SSH.
+        flags.extend(self.via.is_pod().then(|| "--sudo".to_owned()));
         flags
     }
 }

@@ -37,6 +37,13 @@ Examples:
   # Find out what is wrong with the pod network, and which command helps
   kubectl cni-purge doctor --sudo
 
+  # Send packets, and name where they stop; repair what can be repaired
+  kubectl cni-purge doctor --sudo --probe
+  kubectl cni-purge doctor --sudo --fix
+
+  # Move from Calico to Cilium, one node at a time
+  kubectl cni-purge calico --replace-with=cilium --sudo
+
   # Only some checks, or only some nodes
   kubectl cni-purge doctor --sudo --only=C01,C05
   kubectl cni-purge doctor --sudo --node=node1,node2
@@ -68,9 +75,9 @@ Exit codes:
 /// Remove a CNI in the order that works, and find problems of the pod network.
 ///
 /// With the name of a CNI, its pods leave first, then its agent, what it has on nodes, and its API objects. If it was
-/// already deleted, add --rescue or --nodes-only. list, doctor and explain change nothing. Nodes are read and changed by
+/// already deleted, add --rescue or --nodes-only. list, and doctor without --fix, only look. Nodes are read and changed by
 /// SSH. That needs root there: add --sudo, or log in as root.
-#[derive(Parser, Debug)]
+#[derive(Parser, Debug, Clone)]
 #[command(
     name = "kubectl-cni_purge",
     bin_name = "kubectl cni-purge",
@@ -91,6 +98,14 @@ pub struct Cli {
     #[arg(long = "node", value_name = "NODE", value_delimiter = ',', add = ArgValueCompleter::new(upkeep::complete::nodes))]
     pub nodes: Vec<String>,
 
+    /// With doctor: also send packets between pods, to a Service and to DNS
+    #[arg(long, conflicts_with = "no_ssh")]
+    pub probe: bool,
+
+    /// With doctor: show the repairs, ask, make them, and undo those that do not help
+    #[arg(long, conflicts_with = "no_ssh")]
+    pub fix: bool,
+
     /// With doctor: run only these checks
     #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = check(), add = ArgValueCompleter::new(complete::checks))]
     pub only: Vec<String>,
@@ -106,6 +121,10 @@ pub struct Cli {
     /// Time limit for reading a node, and for a request to the API server
     #[arg(long, value_name = "DURATION", default_value = "30s", value_parser = limit())]
     pub timeout: Duration,
+
+    /// With --fix and --replace-with: time limit for each step, such as the start of an agent
+    #[arg(long, value_name = "DURATION", default_value = "5m", value_parser = limit(), hide_short_help = true)]
+    pub step_timeout: Duration,
 
     /// Output format
     #[arg(long, short = 'o', value_name = "wide|json|yaml", value_parser = formats())]
@@ -126,6 +145,9 @@ pub struct Cli {
     /// The flags of connections by SSH.
     #[command(flatten)]
     pub ssh: SshArgs,
+
+    #[command(flatten)]
+    pub via: upkeep::pods::ViaArgs,
 }
 
 impl Cli {

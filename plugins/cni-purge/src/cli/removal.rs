@@ -6,6 +6,7 @@ use clap::{
     ValueEnum as _,
     builder::{PossibleValuesParser, TypedValueParser},
 };
+use evacuate::{Allowed, Options, PoweredOff};
 use upkeep::args::{DryRun, parse_duration};
 
 use crate::decide::target::Mode;
@@ -21,6 +22,14 @@ pub struct RemovalArgs {
     /// For a deleted CNI: also stop the pods that still use it, and delete its API objects, node conditions and taints
     #[arg(long)]
     pub rescue: bool,
+
+    /// First move the pods of Calico to this CNI, one node at a time. Prints its Helm values
+    #[arg(long, value_name = "CNI", value_parser = ["cilium"], conflicts_with_all = ["nodes_only", "rescue", "nodes"])]
+    pub replace_with: Option<String>,
+
+    /// With --replace-with: continue although these checks fail
+    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption"], ignore_case = true, requires = "replace_with", hide_short_help = true)]
+    pub ignore_preflight_errors: Vec<String>,
 
     /// Also evict pods that no controller re-creates, after a backup
     #[arg(long, conflicts_with = "nodes_only")]
@@ -49,7 +58,7 @@ pub struct RemovalArgs {
     #[command(flatten)]
     pub velero: upkeep::velero::VeleroArgs,
 
-    /// Remove the CNI without asking for confirmation
+    /// Do not ask for confirmation
     #[arg(long, short = 'y')]
     pub yes: bool,
 
@@ -67,6 +76,26 @@ impl RemovalArgs {
             (true, _) => Some(Mode::NodesOnly),
             (_, true) => Some(Mode::Rescue),
             _ => None,
+        }
+    }
+
+    /// How these nodes are emptied, one after another.
+    pub fn drain(&self, names: Vec<String>) -> Options {
+        Options {
+            parallel: 1,
+            names,
+            allowed: Allowed {
+                force: self.force,
+                delete_empty_dir: self.delete_emptydir_data,
+                ..Allowed::default()
+            },
+            wait_detach: true,
+            powered_off: PoweredOff::No,
+            timeout: self.drain_timeout.filter(|time| !time.is_zero()),
+            take_over: self.take_over.clone(),
+            yes: self.yes,
+            dry_run: self.dry_run(),
+            ..Options::default()
         }
     }
 

@@ -4,7 +4,7 @@
 
 use std::{cell::Cell, collections::BTreeSet};
 
-use evacuate::{Allowed, ChoosePods, Options, PlacedPod, PoweredOff, Roll};
+use evacuate::{ChoosePods, Options, PlacedPod, Roll};
 use futures::future::join_all;
 use upkeep::{
     Error, Exit, Result,
@@ -42,7 +42,7 @@ pub struct Installed<'a> {
     cli: &'a Cli,
     connection: &'a Connection,
     cni: String,
-    installation: Installation,
+    pub installation: Installation,
     departure: Departure,
 }
 
@@ -69,7 +69,12 @@ impl<'a> Installed<'a> {
             },
         };
         let mut found = refusals(&installed.installation, cli.removal.owner_suspended);
-        found.extend(installed.departure.refusal());
+        found.extend(
+            installed
+                .departure
+                .refusal()
+                .filter(|_| cli.removal.replace_with.is_none()),
+        );
         found.extend(shared_agents(removal));
         if installed.has_agent() {
             found.extend(unfit_nodes(preview));
@@ -98,7 +103,7 @@ impl<'a> Installed<'a> {
         })
     }
 
-    fn chooses(&self, pod: &PlacedPod<'_>) -> bool {
+    pub fn chooses(&self, pod: &PlacedPod<'_>) -> bool {
         !pod.info.host_network && self.departure.uses(pod.node, pod.uid)
     }
 
@@ -113,21 +118,11 @@ impl<'a> Installed<'a> {
             keeps_cordons: is_outage,
             options: Options {
                 parallel: if is_outage { names.len() } else { 1 },
-                names,
-                allowed: Allowed {
-                    force: flags.force,
-                    delete_empty_dir: flags.delete_emptydir_data,
-                    ..Allowed::default()
-                },
+
                 disable_eviction: is_outage,
                 // The controller that detaches volumes can be one of the pods that stop.
                 wait_detach: !is_outage,
-                powered_off: PoweredOff::No,
-                timeout: flags.drain_timeout.filter(|time| !time.is_zero()),
-                take_over: flags.take_over.clone(),
-                yes: flags.yes,
-                dry_run: flags.dry_run(),
-                ..Options::default()
+                ..flags.drain(names)
             },
         }
     }
@@ -207,6 +202,11 @@ impl<'a> Installed<'a> {
         }
     }
 
+    /// An agent that renames other configurations also restores its own at once. The cordons keep pods away until it has ended.
+    pub fn detaches_late(&self, run: &Run<'_>) -> bool {
+        self.departure.is_outage() && run.removal.target.entry.renames.is_some()
+    }
+
     /// Afterwards no pod uses the CNI, and no new one would.
     pub async fn empty_nodes(&self, run: &Run<'_>, backup: &Backup, signal: &Cell<Option<Exit>>) -> Result<()> {
         if self.departure.nodes.is_empty() {
@@ -218,7 +218,11 @@ impl<'a> Installed<'a> {
         let (names, title) = (&roll.options.names, escape(&run.preview.title));
         let plans = &run.preview.nodes;
         let files = act::names(plans.iter().map(|plan| plan.node.as_str()));
+
         let detach = async |node: &str| {
+            if self.detaches_late(run) {
+                return Ok(());
+            }
             let file = plans.iter().zip(&files).find(|(plan, _)| plan.node == node);
             let (host, (plan, file)) = run.access.host(node).zip(file).ok_or("it was not read")?;
             cleaner
@@ -299,7 +303,7 @@ fn unfit_nodes(preview: &Preview) -> Vec<Refusal> {
 }
 
 /// The headline of an evacuation speaks only for its own part of the run.
-fn with_reasons(error: Error, part: &Error) -> Error {
+pub fn with_reasons(error: Error, part: &Error) -> Error {
     part.hints()
         .iter()
         .fold(part.causes().iter().fold(error, Error::caused_by), Error::hint)

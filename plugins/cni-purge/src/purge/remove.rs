@@ -62,6 +62,10 @@ impl Run<'_> {
                 if has_agent {
                     cleaner.agent_ended(&host).await;
                 }
+                if self.installed.is_some_and(|installed| installed.detaches_late(self)) {
+                    // The next step reports what is left.
+                    drop(cleaner.detach(&host, plan, &format!("{name}+installed")).await);
+                }
                 cleaner
                     .clean(
                         &host,

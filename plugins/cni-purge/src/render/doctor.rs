@@ -7,24 +7,54 @@ use upkeep::{
     ui::{Styles, Ui},
 };
 
-use crate::decide::{finding::Finding, unread::Unread};
+use crate::{
+    decide::{finding::Finding, unread::Unread},
+    probe::Sent,
+};
+
+/// The results of `--probe` and `--fix`.
+#[derive(Default, Serialize)]
+pub struct Extras<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub packets: Option<Vec<Sent>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub repairs: Option<&'a [Repaired]>,
+}
+
+#[derive(Serialize)]
+pub struct Repaired {
+    pub id: &'static str,
+    pub nodes: Vec<String>,
+    pub description: String,
+    /// `planned`, `manual`, `fixed`, `undone` or `failed`.
+    pub state: &'static str,
+}
 
 /// Prints the findings, the worst first, and what could not be read.
 ///
 /// # Errors
 /// A document that cannot be written.
-pub fn show(ui: &Ui, format: Format, findings: &[Finding], unread: &[Unread], exit: Exit) -> Result<Exit> {
+pub fn show(
+    ui: &Ui,
+    format: Format,
+    findings: &[Finding],
+    unread: &[Unread],
+    extras: &Extras<'_>,
+    exit: Exit,
+) -> Result<Exit> {
     if format.is_document() {
         let document = Document {
             kind: "CniFindings",
             version: 1,
             findings,
             unread,
+            extras,
             exit_code: exit.code(),
         };
         ui.document(&output::document(format, &document)?);
         return Ok(exit);
     }
+    super::matrix::show(ui, format, extras.packets.as_deref().unwrap_or_default());
     let styles = ui.out_styles();
     match findings {
         [] if exit == Exit::Done => ui.data("no problem found"),
@@ -56,6 +86,8 @@ struct Document<'a> {
     version: u8,
     findings: &'a [Finding],
     unread: &'a [Unread],
+    #[serde(flatten)]
+    extras: &'a Extras<'a>,
     exit_code: u8,
 }
 
@@ -74,7 +106,7 @@ mod tests {
             finding("C15", "run y"),
         ];
         let (ui, captured) = Ui::captured();
-        show(&ui, Format::Table, &findings, &[], Exit::Failed).unwrap();
+        show(&ui, Format::Table, &findings, &[], &Extras::default(), Exit::Failed).unwrap();
         let wanted = "\
 CRIT C05  no pod starts
           hint: run x

@@ -4,6 +4,7 @@ pub mod doctor;
 pub mod explain;
 mod items;
 pub mod list;
+mod matrix;
 pub mod purge;
 
 use upkeep::ui::{Ui, escape};

@@ -13,7 +13,7 @@ use tokio::sync::{OnceCell, Semaphore};
 use upkeep::{Exit, backup::Backup, client::Connection, ssh::Host, ui::Ui};
 
 use self::node::{Failure, SwitchedOff};
-pub use self::saved::names;
+pub use self::saved::{names, write as write_backup};
 use crate::{
     decide::{
         plan::Plan,

@@ -160,7 +160,7 @@ fn unread_programs(local: &Local, target: &Target<'_>, own: &[&Claim]) -> Option
     let is_on_cgroups = (has_pin("_reverse_sk") || has_pin("_srmsg")) && !has_pin("/links/cgroup/");
     (is_on_cgroups && !local.tools.contains("bpftool")).then(|| {
         Refusal::new(
-            format!("{title} has BPF programs on cgroups, which only bpftool can detach"),
+            format!("{title} may have BPF programs on cgroups, which only bpftool can detach"),
             "install bpftool there first",
         )
     })

@@ -97,6 +97,13 @@ pub struct Agent {
     pub owner: Option<Owner>,
 }
 
+impl Agent {
+    /// Whether the Tigera operator writes it.
+    pub fn has_operator(&self) -> bool {
+        self.owner.as_ref().is_some_and(|owner| owner.tool == "Tigera operator")
+    }
+}
+
 /// A pod of an agent that is not Ready.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct UnreadyPod {

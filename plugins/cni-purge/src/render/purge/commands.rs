@@ -44,6 +44,7 @@ pub fn command(tool: Tool) -> &'static str {
         Tool::Delete => "rm -rf --one-file-system, with each line",
         Tool::Ipvsadm => "ipvsadm, with each line",
         Tool::Bpftool => "bpftool, with each line",
+        Tool::Link => "ln -s, with each pair of lines",
         Tool::Rename => "mv -n, with each pair of lines",
         Tool::Write => "writes a file: the first line is its path",
         Tool::Load => "waits until the container runtime has loaded a configuration: its folder, and a text in it",

@@ -130,6 +130,7 @@ run() {
 	ip[46]) ips "-${tool#ip}" ;;
 	bpftool | ipvsadm) each "$tool" ;;
 	mv) $limit xargs -0 -n 2 mv -n -- ;;
+	ln) $limit xargs -0 -n 2 sh -c 'umask 022 && mkdir -p "${1%/*}" && ln -s "$0" "$1"' ;;
 	tc) $limit tc -force -batch - ;;
 	conntrack) forget ;;
 	umount) $limit xargs -0 umount ;;

@@ -258,6 +258,7 @@ fn name(tool: Tool) -> &'static str {
         Tool::Bpftool => "bpftool",
         Tool::Ipvsadm => "ipvsadm",
         Tool::Rename => "mv",
+        Tool::Link => "ln",
         Tool::Write => "write",
         Tool::Load => "load",
         Tool::Sandboxes => "sandboxes",

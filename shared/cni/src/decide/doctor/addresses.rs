@@ -6,12 +6,12 @@ use upkeep::ui::command;
 
 use super::{
     super::finding::{Finding, Level},
-    commands,
+    Setting, commands,
     context::{Context, Problem, report},
 };
 use crate::{
     catalogue::Entry,
-    facts::{ClusterNode, Link, Local},
+    facts::{Agent, ClusterNode, Link},
 };
 
 /// The annotations with the chosen addresses.
@@ -59,6 +59,9 @@ pub fn duplicate(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let problems = shared.flat_map(|((title, address), nodes)| {
         let text = format!("{title} uses the address {address} on all of them, so their pods cannot connect");
         let problem = Problem::new(Level::Crit, text, choose(context, title));
+        for node in nodes.iter().filter(|_| address.is_ipv4()) {
+            context.offer_setting("C04", node, title, Setting::InternalAddress);
+        }
         nodes.into_iter().map(move |node| (node, problem.clone()))
     });
     report("C04", findings, problems);
@@ -76,17 +79,17 @@ pub fn other_link(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 .peekable();
             same_family.peek().is_some() && same_family.all(|other| other != address)
         });
-        let local = context.local(&node.name);
+
         let found: Vec<Problem> = others
-            .map(|(entry, address)| problem(context, entry, address, local))
+            .map(|(entry, address)| problem(context, entry, address, &node.name))
             .collect();
         found.into_iter().map(move |problem| (node.name.as_str(), problem))
     });
     report("C04", findings, problems);
 }
 
-fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, local: Option<&Local>) -> Problem {
-    let title = &entry.title;
+fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> Problem {
+    let (title, local) = (&entry.title, context.local(node));
     let has_it = |link: &&Link| link.addresses.iter().any(|text| address(text) == Some(chosen));
     let link = local.map(|local| local.links.iter().find(has_it));
     let (level, text) = match link {
@@ -104,6 +107,9 @@ fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, local: Option<&
             format!("{title} uses the address {chosen} instead of the InternalIP"),
         ),
     };
+    if level == Level::Crit && chosen.is_ipv4() {
+        context.offer_setting("C04", node, title, Setting::InternalAddress);
+    }
     let fix = choose(context, title);
     let hint = match level {
         Level::Info => format!("if that is not intended: {fix}"),
@@ -121,18 +127,18 @@ fn choose(context: &Context<'_>, title: &str) -> String {
             "add --iface=LINK to the arguments of DaemonSet {}/{}",
             agent.namespace, agent.name
         ),
-        Some(agent)
-            if agent
-                .owner
-                .as_ref()
-                .is_some_and(|owner| owner.tool == "Tigera operator") =>
-        {
-            let patch = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"kubernetes":"NodeInternalIP"}}}}"#;
-            command("kubectl patch installation default --type=merge -p", [patch])
-        }
-        Some(agent) => commands::set_env(agent, "IP_AUTODETECTION_METHOD=kubernetes-internal-ip"),
+        Some(agent) => take_internal_ip(agent),
         None => String::new(),
     }
+}
+
+/// The command after which Calico takes the InternalIP of each node.
+pub fn take_internal_ip(agent: &Agent) -> String {
+    if !agent.has_operator() {
+        return commands::set_env(agent, "IP_AUTODETECTION_METHOD=kubernetes-internal-ip");
+    }
+    let patch = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"kubernetes":"NodeInternalIP"}}}}"#;
+    command("kubectl patch installation default --type=merge -p", [patch])
 }
 
 #[cfg(test)]

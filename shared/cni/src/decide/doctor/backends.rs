@@ -4,7 +4,7 @@ use std::{borrow::Cow, collections::BTreeSet};
 
 use super::{
     super::finding::{Finding, Level},
-    commands,
+    Setting, commands,
     context::{Context, Problem},
 };
 use crate::{
@@ -37,6 +37,7 @@ fn backends(local: &Local, is_own: impl Fn(&str) -> bool) -> Vec<Backend> {
 
 /// C03: programs use different back ends, or one has left rules in the other back end. The kernel applies all of them.
 pub fn mixed(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let common = common(context);
     context.each_node("C03", findings, |node| {
         let local = node.local;
         let kubernetes = backends(local, |chain| KUBERNETES.contains(&chain));
@@ -46,7 +47,11 @@ pub fn mixed(context: &Context<'_>, findings: &mut Vec<Finding>) {
             .filter(|entry| !context.is_removed(node, entry));
         let own = cnis.map(|entry| {
             let is_own = |chain: &str| entry.chains.iter().any(|pattern| pattern.matches(chain));
-            (entry, backends(local, is_own))
+            let own = backends(local, is_own);
+            if let Some(common) = common.filter(|common| own.iter().any(|own| own != common)) {
+                context.offer_setting("C03", node.name, &entry.title, Setting::Backend(common));
+            }
+            (entry, own)
         });
         let of_cnis = own.filter_map(|(entry, own)| match (own.as_slice(), kubernetes.as_slice()) {
             ([_, _], _) => Some(in_both(&entry.title)),
@@ -56,6 +61,18 @@ pub fn mixed(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let of_kubernetes = (kubernetes.len() > 1).then(|| in_both("Kubernetes"));
         of_cnis.chain(of_kubernetes).collect::<Vec<_>>()
     });
+}
+
+/// The back end that Kubernetes uses on every node: a setting of a CNI applies to all.
+fn common(context: &Context<'_>) -> Option<Backend> {
+    let nodes = context.cluster.nodes.iter().filter(|node| !node.is_without_linux);
+    let mut each = nodes.map(|node| {
+        Some(backends(context.local(&node.name)?, |chain| {
+            KUBERNETES.contains(&chain)
+        }))
+    });
+    let first = each.next()??;
+    (first.len() == 1 && each.all(|other| other.as_ref() == Some(&first))).then(|| first[0])
 }
 
 fn in_both(title: &str) -> Problem {

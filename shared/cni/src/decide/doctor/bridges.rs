@@ -8,11 +8,14 @@ use upkeep::ui::command;
 
 use super::{
     super::finding::{Finding, Level},
-    commands,
+    Fix, commands,
     configs::current,
     context::{Context, Problem},
 };
-use crate::facts::{Cluster, Plugin};
+use crate::{
+    decide::plan::{Batch, Tool},
+    facts::{Cluster, Family, Plugin},
+};
 
 /// The bridge that the bridge plugin creates by default.
 const DEFAULT: &str = "cni0";
@@ -37,7 +40,11 @@ pub fn old_address(context: &Context<'_>, findings: &mut Vec<Finding>) {
             );
             let delete = command("ip link del", [bridge]);
             let mut ports = node.local.links.iter();
-            let hint = match ports.any(|port| port.master.as_deref() == Some(bridge)) {
+            let is_used = ports.any(|port| port.master.as_deref() == Some(bridge));
+            if is_default && !is_used && link.kind == "bridge" {
+                context.offer(id, node.name, delete_address(old));
+            }
+            let hint = match is_used {
                 true => format!(
                     "empty the node with '{}', then delete the bridge there, as root: '{delete}'",
                     commands::evacuate()
@@ -46,6 +53,22 @@ pub fn old_address(context: &Context<'_>, findings: &mut Vec<Finding>) {
             };
             Some(Problem::new(Level::Crit, text, hint))
         });
+    }
+}
+
+/// The plugin adds the right one for the next pod.
+fn delete_address(old: IpNet) -> Fix {
+    let family = if old.addr().is_ipv4() { Family::V4 } else { Family::V6 };
+    let ip = |verb: &str| {
+        vec![Batch::new(
+            Tool::Ip(family),
+            format!("address {verb} {old} dev {DEFAULT}\n"),
+        )]
+    };
+    Fix::OnNode {
+        text: format!("delete the old address {old} of {DEFAULT}"),
+        batches: ip("del"),
+        undo: ip("add"),
     }
 }
 

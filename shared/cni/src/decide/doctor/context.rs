@@ -2,11 +2,17 @@
 
 mod remedy;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use upkeep::ui::list;
 
-use super::commands;
+use super::{
+    commands,
+    repair::{self, Fix, Repair, Setting},
+};
 use crate::{
     catalogue::{Catalogue, Entry},
     decide::{
@@ -36,6 +42,8 @@ pub struct Context<'a> {
     nodes: Vec<Node<'a>>,
     /// The names of removed CNIs that pods still use. `--nodes-only` refuses their nodes.
     in_use: BTreeSet<&'a str>,
+    /// What the checks have offered so far.
+    pub repairs: RefCell<Vec<Repair>>,
 }
 
 /// A node that was read as root.
@@ -72,6 +80,7 @@ impl<'a> Context<'a> {
             flags,
             nodes: read.collect(),
             in_use: BTreeSet::new(),
+            repairs: RefCell::default(),
         };
         let in_use = context.nodes.iter().flat_map(|node| context.used_on(node));
         context.in_use = in_use.collect();
@@ -99,6 +108,19 @@ impl<'a> Context<'a> {
         let nodes = self.nodes.iter().filter(|node| self.is_chosen(node.name));
         let found = nodes.flat_map(|node| problems(node).into_iter().map(move |problem| (node.name, problem)));
         report(id, findings, found);
+    }
+
+    /// Notes how `--fix` can solve the problem that a check reports.
+    pub fn offer(&self, id: &'static str, node: &str, fix: Fix) {
+        repair::add(&mut self.repairs.borrow_mut(), id, node, fix);
+    }
+
+    /// The same for a setting that only Calico has.
+    pub fn offer_setting(&self, id: &'static str, node: &str, title: &str, setting: Setting) {
+        let calico = self.catalogue.entry("calico").filter(|entry| entry.title == title);
+        if let Some(agent) = calico.and_then(|entry| self.agents(entry).next()) {
+            self.offer(id, node, Fix::Set(agent.clone(), setting));
+        }
     }
 
     /// Whether findings can be about a node.

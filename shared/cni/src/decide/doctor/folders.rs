@@ -4,10 +4,14 @@ use upkeep::ui::{command, quoted};
 
 use super::{
     super::finding::{Finding, Level},
+    Fix,
     configs::current,
     context::{Context, Node, Problem},
 };
-use crate::facts::{Agent, Local, Plugin};
+use crate::{
+    decide::plan::{Batch, Tool},
+    facts::{Agent, Local, Plugin},
+};
 
 /// C02: a DaemonSet writes its configuration to a folder that the runtime does not read.
 pub fn configurations(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -93,6 +97,7 @@ fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Pro
             let mut others = local.programs.iter().filter_map(|path| path.rsplit_once('/'));
             if let Some((folder, _)) = others.find(|(_, name)| *name == program) {
                 let text = format!("the CNI plugins are in {folder}, but the runtime looks for them in {first}");
+                context.offer("C02", node.name, link_plugins(local, folder, first));
                 let link = format!(
                     "{} && cp -sn {}/* {}",
                     command("mkdir -p", [first.as_str()]),
@@ -136,6 +141,23 @@ fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Pro
         }
     };
     Some(Problem::new(Level::Crit, text, hint))
+}
+
+/// Links follow the updates of the plugins.
+fn link_plugins(local: &Local, from: &str, to: &str) -> Fix {
+    let programs = local
+        .programs
+        .iter()
+        .filter_map(|path| path.strip_prefix(from)?.strip_prefix('/'));
+    let missing = programs.filter(|name| local.plugin_file(name).is_none());
+    let (pairs, links): (String, String) = missing
+        .map(|name| (format!("{from}/{name}\0{to}/{name}\0"), format!("{to}/{name}\0")))
+        .unzip();
+    Fix::OnNode {
+        text: format!("link the CNI plugins of {from} into {to}"),
+        batches: vec![Batch::new(Tool::Link, pairs)],
+        undo: vec![Batch::new(Tool::Delete, links)],
+    }
 }
 
 /// C26: nothing in the folder of plugins can run.

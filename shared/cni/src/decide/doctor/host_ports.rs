@@ -6,9 +6,13 @@ use upkeep::ui::list;
 
 use super::{
     super::finding::{Finding, Level},
+    Fix,
     context::{Context, Problem},
 };
-use crate::facts::{Local, Rule};
+use crate::{
+    decide::{Claim, Item, claim, plan},
+    facts::{Local, Rule},
+};
 
 /// The chain of the portmap plugin. Its rules jump to one chain for each pod.
 const CHAIN: &str = "CNI-HOSTPORT-DNAT";
@@ -29,6 +33,7 @@ pub fn dead(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let ports: Vec<Cow<'_, str>> = ports.collect();
         let ports: BTreeSet<&str> = ports.iter().flat_map(|ports| ports.split(',')).collect();
         (!ports.is_empty()).then(|| {
+            context.offer("C19", node.name, delete_rules(context, local, &list(&ports, SHOWN)));
             let text = format!(
                 "connections to host ports of removed pods still go to their old addresses: {}",
                 list(&ports, SHOWN)
@@ -37,6 +42,41 @@ pub fn dead(context: &Context<'_>, findings: &mut Vec<Finding>) {
             Problem::new(Level::Warn, text, hint)
         })
     });
+}
+
+/// There is no undo: a rule that leads to no pod does only harm.
+fn delete_rules(context: &Context<'_>, local: &Local, ports: &str) -> Fix {
+    let mut items: Vec<Item> = Vec::new();
+    for table in &local.tables {
+        for rule in table
+            .rules
+            .iter()
+            .filter(|rule| rule.chain == CHAIN && is_dead(context, local, rule))
+        {
+            items.push(Item::Rule(table.id.clone(), rule.clone()));
+            items.extend(
+                rule.target()
+                    .filter(|chain| chain.starts_with("CNI-DN-"))
+                    .map(|chain| Item::Chain(table.id.clone(), chain.into_owned())),
+            );
+        }
+    }
+    let claims: Vec<Claim> = items
+        .into_iter()
+        .map(|item| Claim {
+            cni: "portmap".to_owned(),
+            item,
+        })
+        .collect();
+    let plan = plan::rules(
+        &claim::Context::new(local, context.cluster, context.catalogue),
+        &Vec::from_iter(&claims),
+    );
+    Fix::OnNode {
+        text: format!("delete the rules of removed pods for the host ports {ports}"),
+        batches: [plan.switch_off, plan.remove].concat(),
+        undo: Vec::new(),
+    }
 }
 
 /// Whether the sandbox in the comment does not exist: `dnat name: "k8s-pod-network" id: "0123"`. Containers of Podman and

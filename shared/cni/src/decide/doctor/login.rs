@@ -6,6 +6,7 @@ use upkeep::ui::human_duration;
 
 use super::{
     super::finding::{Finding, Level},
+    Fix,
     configs::used,
     context::{Context, Node, Problem},
     services::check_proxy,
@@ -40,6 +41,9 @@ pub fn refused(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 fn problem(context: &Context<'_>, node: &Node<'_>, entry: &Entry, identity: &Identity) -> Option<Problem> {
     let title = &entry.title;
+    if let (Login::NoToken(_) | Login::Invalid(_), Some(agent)) = (&identity.login, context.agents(entry).next()) {
+        context.offer("C05", node.name, Fix::Restart(agent.clone()));
+    }
     let renew = || renew(context, node, entry);
     let install = || match context.is_removed(node, entry) {
         true => context.remedy(entry),

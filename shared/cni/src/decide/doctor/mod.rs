@@ -18,12 +18,20 @@ mod mtu;
 mod needs;
 mod ports;
 mod ranges;
+mod repair;
 mod sandboxes;
 mod services;
 #[cfg(test)]
 pub(super) mod testing;
 mod token;
 mod versions;
+
+pub use self::{
+    addresses::take_internal_ip,
+    configs::current,
+    mtu::overhead,
+    repair::{Fix, Repair, Setting},
+};
 
 use self::context::Context;
 use super::finding::Finding;
@@ -91,10 +99,21 @@ pub fn diagnose(
     nodes: &[&str],
     flags: &[String],
 ) -> Vec<Finding> {
+    examine(machines, cluster, catalogue, nodes, flags).0
+}
+
+/// As [`diagnose`], with the repairs for the findings.
+pub fn examine(
+    machines: &[Machine],
+    cluster: &Cluster,
+    catalogue: &Catalogue,
+    nodes: &[&str],
+    flags: &[String],
+) -> (Vec<Finding>, Vec<Repair>) {
     let context = Context::new(machines, cluster, catalogue, nodes, flags);
     let mut findings = Vec::new();
     ALL.iter().for_each(|check| check(&context, &mut findings));
     // Stable: within a level, findings keep the order of the checks.
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
-    findings
+    (findings, context.repairs.take())
 }

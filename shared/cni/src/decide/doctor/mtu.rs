@@ -19,7 +19,8 @@ static TUNNELS: [(&str, u64); 8] = [
     ("wg-v6.cali", 80),
 ];
 
-fn overhead(link: &Link) -> Option<u64> {
+/// How many bytes a tunnel adds to a packet. Nothing for other links.
+pub fn overhead(link: &Link) -> Option<u64> {
     let tunnel = TUNNELS.iter().find(|(name, _)| link.name.starts_with(name));
     tunnel.filter(|_| link.is_up).map(|(_, bytes)| *bytes)
 }

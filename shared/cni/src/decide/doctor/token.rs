@@ -6,7 +6,7 @@ use upkeep::ui::human_duration;
 
 use super::{
     super::finding::{Finding, Level},
-    commands,
+    Fix, commands,
     configs::current,
     context::{Context, Problem, version},
 };
@@ -67,6 +67,7 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
         is_expired.then(|| {
             let age = human_duration(Duration::from_secs(age.unsigned_abs()));
             let text = format!("the token of the Calico plugin has expired: Calico renewed it {age} ago");
+            context.offer("C05", node.name, Fix::Restart(agent.clone()));
             Problem::new(Level::Crit, text, restart(agent))
         })
     });

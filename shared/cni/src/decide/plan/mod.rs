@@ -60,6 +60,8 @@ pub enum Tool {
     Ipvsadm,
     /// `mv -n` of pairs of paths, each followed by a zero byte.
     Rename,
+    /// `ln -s` of pairs of paths, each followed by a zero byte. It creates the folder of the link.
+    Link,
     /// Writes a file. The first line is its path, the rest its content.
     Write,
     /// Waits until the container runtime has loaded a CNI configuration. The first line is the folder, the second a text that
@@ -80,6 +82,13 @@ pub fn plan(context: &Context<'_>, claims: &[&Claim]) -> Plan {
     bpf::unpin(claims, &mut plan);
     files::plan(context, claims, &mut plan);
     sandboxes::delete_shim(context, &mut plan);
+    plan
+}
+
+/// Removes only the chains and rules that the claims name.
+pub fn rules(context: &Context<'_>, claims: &[&Claim]) -> Plan {
+    let mut plan = Plan::default();
+    packets::plan(context, claims, &mut plan);
     plan
 }
 

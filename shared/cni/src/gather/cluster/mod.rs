@@ -14,8 +14,11 @@ use upkeep::{
     discovery::{Discovery, Kind},
 };
 
-pub use self::nodes::is_without_linux;
-use self::reader::Reader;
+pub use self::{
+    nodes::is_without_linux,
+    owners::owner,
+    reader::{Meta, OwnerReference, Reader},
+};
 use crate::{
     catalogue::Catalogue,
     facts::{AddressRange, Cluster, ClusterNode, RangeSource, given_ranges},

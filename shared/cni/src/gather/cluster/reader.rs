@@ -15,7 +15,9 @@ use upkeep::{
 /// Objects in one page of a list.
 const PAGE: u32 = 500;
 
+/// Reads objects, and remembers what it could not read.
 pub struct Reader<'a> {
+    /// The cluster.
     pub connection: &'a Connection,
     unread: RefCell<BTreeMap<String, String>>,
 }
@@ -23,6 +25,7 @@ pub struct Reader<'a> {
 /// The metadata of an object.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
+#[allow(missing_docs)]
 pub struct Meta {
     pub namespace: String,
     pub name: String,
@@ -44,6 +47,7 @@ struct Partial {
 /// Who owns an object.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
+#[allow(missing_docs)]
 pub struct OwnerReference {
     pub api_version: String,
     pub kind: String,
@@ -52,6 +56,7 @@ pub struct OwnerReference {
 }
 
 impl<'a> Reader<'a> {
+    /// Sends no request yet.
     pub fn new(connection: &'a Connection) -> Self {
         Self {
             connection,

@@ -20,6 +20,7 @@ mod database;
 mod etcd;
 mod floor;
 mod hosts;
+mod probe;
 mod reboot;
 mod residue;
 mod round;
@@ -40,7 +41,7 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 7] = ["reboot", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck"];
+const SEPARATE: [&str; 8] = ["probe", "reboot", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck"];
 
 fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
@@ -83,6 +84,10 @@ fn main() {
     }
     if wanted("cni") {
         cni::cni(&cni_purge, before(&cni_purge).as_deref());
+        println!();
+    }
+    if wanted("probe") {
+        probe::probe(&cni_purge);
         println!();
     }
     if wanted("reboot") {

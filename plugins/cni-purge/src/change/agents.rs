@@ -1,0 +1,96 @@
+//! Restarts the pods of the DaemonSet of a CNI, and waits for them.
+
+use k8s_openapi::api::core::v1::Pod;
+use kube::{ResourceExt as _, api::ListParams};
+use serde_json::json;
+use upkeep::{Result, ui::plural};
+
+use super::{Changer, Object};
+use crate::facts::Agent;
+
+pub fn is_ready(pod: &Pod) -> bool {
+    let mut conditions = pod.status.iter().flat_map(|status| status.conditions.iter().flatten());
+    pod.metadata.deletion_timestamp.is_none()
+        && conditions.any(|condition| condition.type_ == "Ready" && condition.status == "True")
+}
+
+fn pods_path(agent: &Agent) -> String {
+    format!("/api/v1/namespaces/{}/pods", agent.namespace)
+}
+
+impl Changer<'_> {
+    pub async fn daemon_set(&self, agent: &Agent) -> Result<Object> {
+        self.get(
+            &format!("/apis/apps/v1/namespaces/{}/daemonsets", agent.namespace),
+            &agent.name,
+        )
+        .await
+    }
+
+    async fn pods(&self, agent: &Agent, node: &str) -> Result<Vec<Pod>> {
+        let own = |pod: Pod| {
+            pod.owner_references()
+                .iter()
+                .any(|owner| owner.kind == "DaemonSet" && owner.name == agent.name)
+                .then_some(pod)
+        };
+        let params = ListParams::default().fields(&format!("spec.nodeName={node}"));
+        self.read(async |reader| reader.list("pods", &pods_path(agent), params, own).await)
+            .await
+    }
+
+    /// Deletes its pod on a node, and waits for the end of it.
+    pub async fn stop(&self, agent: &Agent, node: &str) -> Result<()> {
+        for old in self.pods(agent, node).await? {
+            self.delete(&Object {
+                path: pods_path(agent),
+                value: json!(old),
+            })
+            .await?;
+            let is_left = async || {
+                Ok(self
+                    .pods(agent, node)
+                    .await?
+                    .iter()
+                    .any(|pod| pod.uid() == old.uid())
+                    .then(|| format!("pod {} is Terminating", old.name_any())))
+            };
+            self.wait(node, is_left).await?;
+        }
+        Ok(())
+    }
+
+    pub async fn await_ready(&self, agent: &Agent, node: &str) -> Result<()> {
+        self.wait(node, async || {
+            Ok((!self.pods(agent, node).await?.iter().any(is_ready))
+                .then(|| format!("its pod of {} is not Ready", agent.name)))
+        })
+        .await
+    }
+
+    /// Until all pods are new, and as many are Ready as in `agent`. Each pod has the time of a step.
+    pub async fn await_rollout(&self, agent: &Agent) -> Result<()> {
+        let mut fewest = i64::MAX;
+        while fewest > 0 {
+            let is_stalled = async || {
+                let set = self.daemon_set(agent).await?.value;
+                let count = |field: &str| set["status"][field].as_i64().unwrap_or_default();
+                if set["metadata"]["generation"] != count("observedGeneration") {
+                    return Ok(Some("its controller has not seen the change".to_owned()));
+                }
+                let left = (count("desiredNumberScheduled") - count("updatedNumberScheduled"))
+                    .max(i64::from(agent.ready) - count("numberReady"));
+                let is_stalled = left >= fewest;
+                fewest = fewest.min(left);
+                Ok(is_stalled.then(|| {
+                    format!(
+                        "{} left to update",
+                        plural(usize::try_from(left).unwrap_or_default(), "pod")
+                    )
+                }))
+            };
+            self.wait(&agent.name, is_stalled).await?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,139 @@
+//! `doctor`: reads the cluster and its nodes, runs the checks, and shows the findings.
+
+use upkeep::{
+    Exit, Result,
+    finding::{Finding, Level},
+    ui::{Ui, list, rerun},
+};
+
+use crate::{
+    access::Access,
+    catalogue::Catalogue,
+    cli::Cli,
+    decide::{
+        doctor::{Repair, examine},
+        unread::{Unread, unread},
+    },
+    probe::{Kind, Probe},
+    render::{
+        self,
+        doctor::{Extras, Repaired},
+    },
+};
+
+/// The checks that ask CNI plugins, or the API server about them.
+const PLUGIN_CHECKS: [&str; 5] = ["C02", "C05", "C13", "C15", "C18"];
+
+#[derive(Clone, Copy)]
+pub struct Doctor<'a> {
+    pub cli: &'a Cli,
+    pub ui: &'a Ui,
+    pub catalogue: &'a Catalogue,
+}
+
+pub struct Diagnosis {
+    pub findings: Vec<Finding>,
+    pub repairs: Vec<Repair>,
+    pub unread: Vec<Unread>,
+}
+
+impl Doctor<'_> {
+    pub async fn run(&self, access: &mut Access) -> Result<Exit> {
+        let diagnosis = self.examine(access).await?;
+        let mut checks: Vec<&str> = diagnosis.repairs.iter().map(|repair| repair.id).collect();
+        checks.dedup();
+        let exit = self.show(access, diagnosis, None).await?;
+        if !checks.is_empty() && !self.cli.no_ssh {
+            self.ui
+                .hint(&format!("to repair {}: '{}'", list(checks, 6), rerun(["--fix"])));
+        }
+        Ok(exit)
+    }
+
+    fn is_wanted(&self, id: &str) -> bool {
+        let names = |ids: &[String]| ids.iter().any(|known| known == id);
+        (self.cli.only.is_empty() || names(&self.cli.only)) && !names(&self.cli.skip)
+    }
+
+    pub async fn examine(&self, access: &mut Access) -> Result<Diagnosis> {
+        let Self { cli, ui, catalogue } = *self;
+        // A repair reads many times, and has its own progress.
+        let ui = &if access.machines.is_empty() {
+            ui.clone()
+        } else {
+            Ui::captured().0
+        };
+        access.read(cli, ui, catalogue).await?;
+        if PLUGIN_CHECKS.into_iter().any(|id| self.is_wanted(id)) {
+            Box::pin(access.read_plugins(cli, ui, catalogue)).await;
+        }
+        let (mut findings, mut repairs) = examine(
+            &access.machines,
+            &access.cluster,
+            catalogue,
+            &cli.chosen_nodes(),
+            &cli.flags(),
+        );
+        findings.retain(|finding| self.is_wanted(finding.id));
+        repairs.retain(|repair| self.is_wanted(repair.id));
+        Ok(Diagnosis {
+            findings,
+            repairs,
+            unread: unread(&access.machines, &access.cluster),
+        })
+    }
+
+    /// With `--probe`, it first sends the packets.
+    pub async fn show(&self, access: &Access, diagnosis: Diagnosis, repairs: Option<&[Repaired]>) -> Result<Exit> {
+        let Diagnosis {
+            mut findings,
+            mut unread,
+            ..
+        } = diagnosis;
+        let mut extras = Extras { repairs, packets: None };
+        if self.cli.probe {
+            let kinds: Vec<Kind> = Kind::USUAL
+                .into_iter()
+                .filter(|kind| self.is_wanted(kind.check()))
+                .collect();
+            let nodes: Vec<&str> = access.locals().map(|(name, _)| name).collect();
+            let probe = Probe {
+                access,
+                ui: self.ui,
+                limit: self.cli.timeout,
+                kinds: &kinds,
+                nodes: &nodes,
+                fresh: None,
+            };
+            let report = Box::pin(probe.run()).await?;
+            findings.extend(report.findings);
+            findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
+            unread.extend(report.unread);
+            extras.packets = Some(report.packets);
+        }
+        let has_failed = repairs
+            .into_iter()
+            .flatten()
+            .any(|repair| !["fixed", "planned"].contains(&repair.state));
+        let exit = match has_failed || findings.iter().any(|finding| finding.level >= Level::Warn) {
+            true => Exit::Failed,
+            false => completeness(&unread),
+        };
+        render::doctor::show(
+            self.ui,
+            self.cli.output.unwrap_or_default(),
+            &findings,
+            &unread,
+            &extras,
+            exit,
+        )
+    }
+}
+
+/// The exit code if there is no problem: it shows whether everything important could be read.
+pub fn completeness(unread: &[Unread]) -> Exit {
+    match unread.iter().any(|unread| unread.level >= Level::Warn) {
+        true => Exit::Incomplete,
+        false => Exit::Done,
+    }
+}

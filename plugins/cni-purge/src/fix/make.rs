@@ -1,0 +1,180 @@
+//! Makes one repair, verifies it, and undoes it if it has not helped.
+
+use upkeep::{Error, Result, finding::Level, ssh::Host};
+
+use super::{
+    Fixer,
+    settings::{Place, old_rules},
+};
+use crate::{
+    access::Access,
+    change::Edit,
+    decide::{
+        claim::Context,
+        doctor::{Fix, Repair, Setting},
+        plan::{Batch, Plan},
+        unread::unread,
+    },
+    doctor::Diagnosis,
+    facts::Backend,
+};
+
+/// The inverse of a change that was made.
+enum Undo {
+    OnNode(Host, Vec<Batch>),
+    Edit(Edit),
+}
+
+/// Whether the user has confirmed this change. The state of an agent does not count.
+fn is_same(one: &Fix, other: &Fix) -> bool {
+    match (one, other) {
+        (Fix::Set(_, one), Fix::Set(_, other)) if one != other => false,
+        (Fix::Set(one, _), Fix::Set(other, _)) | (Fix::Restart(one), Fix::Restart(other)) => {
+            (&one.namespace, &one.name) == (&other.namespace, &other.name)
+        }
+        _ => one == other,
+    }
+}
+
+/// Why the problem may still exist.
+fn remaining(repair: &Repair, access: &Access, now: &Diagnosis) -> Option<String> {
+    let machines: Vec<_> = access
+        .machines
+        .iter()
+        .filter(|machine| repair.nodes.contains(&machine.node))
+        .cloned()
+        .collect();
+    let gap = unread(&machines, &access.cluster)
+        .into_iter()
+        .find(|gap| gap.level >= Level::Warn);
+    let mut serious = now
+        .findings
+        .iter()
+        .filter(|finding| finding.id == repair.id && finding.level >= Level::Warn);
+    let finding = serious.find(|finding| finding.nodes.iter().any(|node| repair.nodes.contains(node)));
+    gap.map(|gap| gap.evidence)
+        .or(finding.map(|finding| finding.evidence.clone()))
+}
+
+impl Fixer<'_> {
+    /// Returns its state.
+    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair) -> &'static str {
+        let (changer, mut made) = (&self.changer, Vec::<Undo>::new());
+        let Err(error) = self.verified(access, repair, &mut made).await else {
+            return "fixed";
+        };
+        changer.ui.error(&error);
+        let mut state = if made.is_empty() { "failed" } else { "undone" };
+        for undo in made.iter().rev() {
+            let undone = match undo {
+                Undo::OnNode(host, batches) => changer.run(host, batches).await,
+                Undo::Edit(edit) => changer.undo(edit).await,
+            };
+            if let Err(error) = undone {
+                changer
+                    .ui
+                    .error(&error.hint("the change is not undone; the backup has the previous state"));
+                state = "failed";
+            }
+        }
+        state
+    }
+
+    async fn verified(&self, access: &mut Access, confirmed: &Repair, made: &mut Vec<Undo>) -> Result<()> {
+        // The question and earlier repairs have taken time.
+        let fresh = self
+            .doctor
+            .examine(access)
+            .await?
+            .repairs
+            .into_iter()
+            .find(|now| is_same(&now.fix, &confirmed.fix));
+        if let Some(now) = fresh {
+            self.make(
+                access,
+                &Repair {
+                    nodes: &now.nodes & &confirmed.nodes,
+                    ..now
+                },
+                made,
+            )
+            .await?;
+        }
+        let mut missing = async || {
+            let now = self.doctor.examine(access).await?;
+            Ok(remaining(confirmed, access, &now))
+        };
+        match confirmed.fix {
+            Fix::OnNode { .. } => missing().await?.map_or(Ok(()), |why| {
+                Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why))
+            }),
+            _ => {
+                self.changer
+                    .wait(&format!("the repair of {}", confirmed.id), missing)
+                    .await
+            }
+        }?;
+        // The same fault can have crashed the agent on other nodes. If it has not, C29 reports them afterwards.
+        if let Fix::Set(agent, _) = &confirmed.fix {
+            let crashed = agent
+                .unready
+                .iter()
+                .filter(|pod| access.locals().any(|(name, _)| name == pod.node));
+            for pod in crashed {
+                if self.changer.await_ready(agent, &pod.node).await.is_err() {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn make(&self, access: &Access, repair: &Repair, made: &mut Vec<Undo>) -> Result<()> {
+        let changer = &self.changer;
+        if let Fix::Set(agent, setting) = &repair.fix {
+            let place = Place::of(agent, *setting);
+            let edit = place.edit(changer.get(&place.path, &place.name).await?);
+            changer.apply(&edit, "configured").await?;
+            made.extend(edit.is_needed().then_some(Undo::Edit(edit)));
+            changer.await_rollout(agent).await?;
+        }
+        for node in &repair.nodes {
+            let host = access.reach(node)?;
+            match &repair.fix {
+                Fix::OnNode { batches, undo, .. } => {
+                    changer.save_node(&host).await?;
+                    made.extend((!undo.is_empty()).then(|| Undo::OnNode(host.clone(), undo.clone())));
+                    changer.run(&host, batches).await?;
+                }
+                Fix::Restart(agent) => {
+                    changer.stop(agent, node).await?;
+                    changer.await_ready(agent, node).await?;
+                }
+                Fix::Set(agent, setting) => {
+                    changer.await_ready(agent, node).await?;
+                    if let Setting::Backend(backend) = setting {
+                        self.delete_old_rules(access, &host, *backend).await?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The kernel applies both back ends, and the old rules drop the packets of new pods.
+    async fn delete_old_rules(&self, access: &Access, host: &Host, backend: Backend) -> Result<()> {
+        let (changer, mut plan) = (&self.changer, None::<Plan>);
+        let lacks = async || {
+            plan = old_rules(
+                &Context::new(&changer.local(host).await?, &access.cluster, changer.catalogue),
+                backend,
+            );
+            Ok(plan
+                .is_none()
+                .then(|| "Calico has no rules in the new back end".to_owned()))
+        };
+        changer.wait(host.node(), lacks).await?;
+        changer.save_node(host).await?;
+        changer.remove(host, &plan.unwrap_or_default()).await
+    }
+}

@@ -1,0 +1,132 @@
+//! `doctor --fix`: shows the repairs, asks, and makes one after another. Each is verified, and undone if it has not helped.
+
+mod make;
+mod settings;
+
+use upkeep::{
+    Exit, Result,
+    access::Right,
+    args::DryRun,
+    ui::{escape, plural},
+};
+
+use self::settings::Place;
+use crate::{
+    access::Access,
+    change::{Changer, right},
+    decide::doctor::{Fix, Repair, Setting},
+    doctor::Doctor,
+    render::{doctor::Repaired, purge::nodes},
+};
+
+struct Fixer<'a> {
+    doctor: Doctor<'a>,
+    changer: Changer<'a>,
+}
+
+pub async fn run(doctor: Doctor<'_>, access: &mut Access) -> Result<Exit> {
+    let Doctor { cli, ui, catalogue } = doctor;
+    DryRun::warn(cli.removal.dry_run, ui);
+    let mut diagnosis = doctor.examine(access).await?;
+    let fixer = Fixer {
+        doctor,
+        changer: Changer::new(cli, ui, catalogue, access).await?,
+    };
+    let mut repairs = diagnosis.repairs.clone();
+    // An agent can need the repairs of its node, and a new setting restarts it anyway.
+    repairs.sort_by_key(|repair| match repair.fix {
+        Fix::OnNode { .. } => 0,
+        Fix::Set(_, Setting::InternalAddress) => 1,
+        Fix::Set(..) => 2,
+        Fix::Restart(_) => 3,
+    });
+    let (mut rows, mut rights): (Vec<Repaired>, Vec<Right>) = Default::default();
+    for repair in &repairs {
+        rows.push(fixer.preview(repair, &mut rights).await?);
+    }
+    let count = show(&doctor, &rows);
+    if count > 0 && cli.removal.dry_run() == DryRun::None {
+        fixer
+            .changer
+            .confirm("--fix", rights, format!("Make {}?", plural(count, "repair")))
+            .await?;
+        for (repair, row) in repairs.iter().zip(&mut rows).filter(|(_, row)| row.state == "planned") {
+            row.state = Box::pin(fixer.repair(access, repair)).await;
+            fixer.changer.ui.data(&format!("{} {}", repair.id, row.state));
+        }
+        fixer.changer.name_backup();
+        diagnosis = doctor.examine(access).await?;
+    } else if count > 0 {
+        ui.status("nothing was changed (dry run)");
+    } else if rows.is_empty() && !diagnosis.findings.is_empty() {
+        ui.note("--fix has no repair for these findings: follow their hints");
+    }
+    doctor.show(access, diagnosis, Some(&rows)).await
+}
+
+/// Returns how many it can make.
+fn show(Doctor { ui, .. }: &Doctor<'_>, rows: &[Repaired]) -> usize {
+    let line = |row: &Repaired| {
+        escape(&format!(
+            "{} on {}: {}",
+            row.id,
+            nodes(&Vec::from_iter(row.nodes.iter().map(String::as_str))),
+            row.description
+        ))
+    };
+    let (planned, manual): (Vec<&Repaired>, Vec<&Repaired>) = rows.iter().partition(|row| row.state == "planned");
+    if !planned.is_empty() {
+        ui.status("Repairs:");
+        ui.steps(planned.iter().copied().map(line));
+    }
+    manual.into_iter().for_each(|row| ui.warning(&line(row)));
+    planned.len()
+}
+
+impl Fixer<'_> {
+    async fn preview(&self, repair: &Repair, rights: &mut Vec<Right>) -> Result<Repaired> {
+        let (text, obstacle) = match &repair.fix {
+            Fix::OnNode { text, .. } => (text.clone(), None),
+            Fix::Restart(agent) => {
+                rights.push(right("delete", "", "pods", Some(&agent.namespace)));
+                (
+                    format!(
+                        "restart {} there, one node at a time, so that it writes a new token",
+                        agent.name
+                    ),
+                    None,
+                )
+            }
+            Fix::Set(agent, setting) => {
+                let (place, has_rules) = (Place::of(agent, *setting), matches!(setting, Setting::Backend(_)));
+                let edit = place.edit(self.changer.get(&place.path, &place.name).await?);
+                let text = format!("set {} in {}", place.assignment(), edit.object);
+                let by_pod = (has_rules && self.doctor.cli.via.is_pod())
+                    .then(|| "deleting the old rules can cut off the kubelet, so connect by SSH".to_owned());
+                match settings::obstacle(&edit).or(by_pod) {
+                    Some(why) => (text, Some(why)),
+                    None => {
+                        rights.push(place.right);
+                        (
+                            format!(
+                                "{text}, which restarts Calico on all nodes{}",
+                                if has_rules {
+                                    "; delete its rules in the other back end"
+                                } else {
+                                    ""
+                                }
+                            ),
+                            None,
+                        )
+                    }
+                }
+            }
+        };
+        Ok(Repaired {
+            id: repair.id,
+            nodes: repair.nodes.iter().cloned().collect(),
+            state: if obstacle.is_some() { "manual" } else { "planned" },
+            description: obstacle.map_or_else(|| text.clone(), |why| format!("cannot {text}: {why}")),
+        })
+    }
+}

@@ -1,0 +1,246 @@
+//! Where a packet has stopped. Only a lost packet makes a finding: networks can work in ways that these rules do not know. Pure.
+
+use std::{collections::BTreeMap, net::Ipv4Addr};
+
+use upkeep::ui::{command, command_on};
+
+use super::facts::{Answer, End, Kind, Node, Packet, Sandbox, Targets};
+
+/// The gateway of the pods of Calico. The node answers for it by proxy ARP.
+const PROXIED: Ipv4Addr = Ipv4Addr::new(169, 254, 1, 1);
+const TUNNELS: [&str; 4] = ["vxlan.calico", "tunl0", "flannel.1", "cilium_vxlan"];
+const CHECK_AGENT: &str = "read the log of the CNI's pod on that node, and restart it";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Cause<'a> {
+    pub node: &'a str,
+    pub text: String,
+    pub hint: String,
+}
+
+pub struct Network<'a> {
+    pub nodes: &'a [Node],
+    pub targets: &'a Targets,
+    /// The pods and the links of nodes that have each address.
+    holders: BTreeMap<Ipv4Addr, Vec<String>>,
+}
+
+pub fn cause<'a>(node: &'a Node, text: String, hint: impl Into<String>) -> Cause<'a> {
+    Cause {
+        node: &node.name,
+        text,
+        hint: hint.into(),
+    }
+}
+
+fn as_root(program: &str, words: &[&str]) -> String {
+    format!("on the node, as root: '{}'", command(program, words.iter().copied()))
+}
+
+impl<'a> Network<'a> {
+    pub fn new(nodes: &'a [Node], targets: &'a Targets) -> Self {
+        let mut holders: BTreeMap<Ipv4Addr, Vec<String>> = BTreeMap::new();
+        for node in nodes {
+            let links = node.stack.links.iter().flat_map(|link| {
+                link.addresses
+                    .iter()
+                    .map(move |address| (*address, format!("{} of node {}", link.name, node.name)))
+            });
+            for (address, holder) in node
+                .sandboxes
+                .iter()
+                .map(|one| (one.pod.address, format!("pod {}", one.pod)))
+                .chain(links)
+            {
+                holders.entry(address).or_default().push(holder);
+            }
+        }
+        Self {
+            nodes,
+            targets,
+            holders,
+        }
+    }
+
+    /// What is wrong between a pod and its node.
+    pub fn fault(&self, (node, Sandbox { pod, stack, .. }): End<'a>) -> Option<Cause<'a>> {
+        let (address, inner) = (pod.address, stack.link_with(pod.address)?);
+        let outer = node.stack.links.iter().find(|link| Some(link.index) == inner.peer);
+        let bridge = outer.and_then(|link| node.stack.link(link.master.as_ref()?));
+        let way_out = stack.route(Ipv4Addr::UNSPECIFIED).filter(|route| !route.discards);
+        let text = if let Some([one, other, ..]) = self.holders.get(&address).map(Vec::as_slice) {
+            format!("address conflict: {one} and {other} both have {address}")
+        } else if let Some(bridge) = bridge.filter(|link| !link.is_up) {
+            return Some(link_down(node, &bridge.name));
+        } else if let Some(link) = [Some(inner), outer].into_iter().flatten().find(|link| !link.is_up) {
+            format!("the link {} of pod {pod} is down", link.name)
+        } else if way_out.is_none() {
+            format!("pod {pod} has no default route")
+        } else if !node.stack.knows(address) {
+            format!("it has no route to its pod {pod} ({address})")
+        } else {
+            let name = &outer
+                .filter(|_| way_out.is_some_and(|route| route.gateway == Some(PROXIED)))?
+                .name;
+            let is_off = |link: &str| node.off.contains(&format!("{link}/proxy_arp"));
+            let hint = as_root("sysctl -w", &[&format!("net/ipv4/conf/{name}/proxy_arp=1")]);
+            return (is_off(name) && is_off("all")).then(|| {
+                cause(
+                    node,
+                    format!("proxy_arp is off for {name}, so pod {pod} finds no gateway"),
+                    hint,
+                )
+            });
+        };
+        let delete = command_on("kubectl delete", "pod", &pod.name, Some(&pod.namespace), &[]);
+        Some(cause(
+            node,
+            text,
+            format!("if a controller creates the pod again: '{delete}'"),
+        ))
+    }
+
+    /// Nothing if neither end shows a reason.
+    pub fn explain(&self, packet: &Packet<'a>, answer: &Answer) -> Option<Cause<'a>> {
+        let (node, ends) = (packet.from.0, || [Some(packet.from), packet.to].into_iter().flatten());
+        match (packet.kind, answer) {
+            (Kind::Dns, Answer::Wrong(code)) => {
+                Some(cause(node, format!("DNS answers {code}"), dns_pods("kubectl logs")))
+            }
+            (_, Answer::Wrong(address)) => Some(cause(
+                node,
+                format!("it replaces the addresses of its pods with {address}"),
+                "exclude the ranges of all pods from masquerading",
+            )),
+            (Kind::FullSize, _) => Some(too_large(packet)),
+            _ => ends()
+                .find_map(|end| self.fault(end))
+                .or_else(|| ends().find_map(|(node, _)| node_fault(node)))
+                .or_else(|| match packet.to {
+                    Some(to) => self
+                        .missing_route(node, to)
+                        .or_else(|| self.missing_route(to.0, packet.from)),
+                    None => self.service_fault(packet),
+                })
+                .or_else(|| filter_rule(ends().map(|(node, _)| node))),
+        }
+    }
+
+    /// In some clouds, the default route leads to all pods.
+    fn missing_route(&self, node: &'a Node, (other, sandbox): End<'a>) -> Option<Cause<'a>> {
+        let address = sandbox.pod.address;
+        let is_usual = || {
+            node.sandboxes.iter().any(|own| other.stack.knows(own.pod.address))
+                || self
+                    .nodes
+                    .iter()
+                    .any(|third| third.name != other.name && third.stack.knows(address))
+        };
+        let is_missing =
+            !node.stack.knows(address) && (node.stack.route(address).is_none_or(|route| route.discards) || is_usual());
+        is_missing.then(|| {
+            cause(
+                node,
+                format!("it has no route to the pods of node {}", other.name),
+                CHECK_AGENT,
+            )
+        })
+    }
+
+    fn service_fault(&self, packet: &Packet<'a>) -> Option<Cause<'a>> {
+        let (node, address) = (packet.from.0, packet.address);
+        if packet.kind == Kind::Dns && !self.targets.has_ready_dns {
+            return Some(cause(
+                node,
+                "DNS does not answer: none of its pods is Ready".to_owned(),
+                dns_pods("kubectl describe pods"),
+            ));
+        }
+        let filters = node.filters.as_ref()?;
+        let text = if node.stack.link("kube-ipvs0").is_some() {
+            (!filters.ipvs.contains(&address)).then(|| format!("IPVS has no real server for the Service {address}"))?
+        } else {
+            let has_rule = filters
+                .services
+                .as_ref()?
+                .split([' ', '/', ',', '\t'])
+                .any(|word| word.parse() == Ok(*address.ip()));
+            (!has_rule && node.stack.link("cilium_host").is_none())
+                .then(|| format!("kube-proxy has no rule for the Service {address}"))?
+        };
+        Some(cause(
+            node,
+            text,
+            command("kubectl logs", ["-n", "kube-system", "-l", "k8s-app=kube-proxy"]),
+        ))
+    }
+}
+
+fn dns_pods(verb: &str) -> String {
+    command(verb, ["-n", "kube-system", "-l", "k8s-app=kube-dns"])
+}
+
+fn link_down<'a>(node: &'a Node, name: &str) -> Cause<'a> {
+    cause(
+        node,
+        format!("the link {name} is down"),
+        as_root("ip link set", &[name, "up"]),
+    )
+}
+
+fn node_fault(node: &Node) -> Option<Cause<'_>> {
+    let mut links = node
+        .stack
+        .links
+        .iter()
+        .filter(|link| link.name != "lo" && (!link.addresses.is_empty() || link.name == "cilium_vxlan"));
+    if let Some(tunnel) = links
+        .clone()
+        .find(|link| TUNNELS.contains(&link.name.as_str()) && !link.is_up)
+    {
+        return Some(link_down(node, &tunnel.name));
+    }
+    let is_off = |name: &str| node.off.contains(&format!("{name}/forwarding"));
+    let setting = match is_off("all") {
+        true => "net.ipv4.ip_forward".to_owned(),
+        false => format!(
+            "net/ipv4/conf/{}/forwarding",
+            links.find(|link| is_off(&link.name))?.name
+        ),
+    };
+    Some(cause(
+        node,
+        format!("forwarding is off: {setting} is 0"),
+        as_root("sysctl -w", &[&format!("{setting}=1")]),
+    ))
+}
+
+/// Other traffic counts too, so the text says no more than the counter does.
+fn filter_rule<'a>(nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
+    let rules = nodes.flat_map(|node| {
+        node.filters
+            .iter()
+            .flat_map(|filters| &filters.drops)
+            .map(move |(rule, count)| (node, rule, count))
+    });
+    let (node, rule, _) = rules
+        .filter(|(_, _, count)| **count > 0)
+        .max_by_key(|(_, rule, count)| (rule.contains("FORWARD"), **count))?;
+    Some(cause(
+        node,
+        format!("a filter rule dropped packets during the probe: {rule}"),
+        "allow the traffic of pods, and the tunnel of the CNI, before this rule",
+    ))
+}
+
+fn too_large<'a>(packet: &Packet<'a>) -> Cause<'a> {
+    let text = format!(
+        "small packets of its pods arrive, but not those of their full MTU, {} bytes",
+        packet.full_size()
+    );
+    cause(
+        packet.from.0,
+        text,
+        "lower the MTU of the CNI and restart the pods, or raise that of the network between the nodes",
+    )
+}

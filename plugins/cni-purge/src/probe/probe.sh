@@ -1,0 +1,80 @@
+# Functions that read the networks of pods, and send packets from them. They change nothing. The first line of the input
+# names one. They enter only the network of a pod, so all programs are those of the node.
+
+stack() {
+	nsenter -t "$1" -n ip addr && nsenter -t "$1" -n ip -4 route | sed 's/^/route /'
+}
+
+# One process of each pod. The pause container comes first, because other programs can create further networks.
+look() {
+	for tool in nsenter ip timeout; do command -v $tool >/dev/null || { echo "$tool is not installed" >&2 && exit 1; }; done
+	text=$(stack $$) || exit
+	section node '' "$text"
+	section off '' "$(cd /proc/sys/net/ipv4/conf && grep -lx 0 */forwarding */proxy_arp)"
+	seen=''
+	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) /proc/[0-9]*/cgroup |
+		while IFS=/: read -r _ _ pid _ pod; do
+			case $seen in *"$pod"*) continue ;; esac
+			seen=$seen$pod
+			[ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || section pod "$pid $pod" "$(stack "$pid" 2>/dev/null | head -n 500)"
+		done
+}
+
+# The rules that drop packets, with their counters, and all about the addresses of Services in the input.
+filters() {
+	addresses=$(cat)
+	for backend in nft legacy; do
+		[ $backend = nft ] || grep -qs . /proc/net/ip_tables_names || continue
+		rules=$("$(saver iptables $backend)" -c 2>/dev/null) || continue
+		section drops "iptables-$backend" "$(printf '%s\n' "$rules" | grep -E '^\*|^:.* DROP |-j (DROP|REJECT)')"
+		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses" | grep -v KUBE-MARK-MASQ)"
+	done
+	nft list tables 2>/dev/null | grep -vE ' ip6? (filter|nat|mangle|raw|security)$' | while read -r _ family name; do
+		rules=$(nft list table "$family" "$name")
+		section drops "nftables $family $name" "$(printf '%s\n' "$rules" | grep -E ' packets .* (drop|reject)')"
+		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses")"
+	done
+	section ipvs '' "$(cat /proc/net/ip_vs 2>/dev/null)"
+}
+
+inside() { timeout 2 nsenter -t "$pid" -n "$@"; }
+
+# Exit code 127 means that the node lacks a program.
+packet() {
+	case $kind in
+	ping) inside $ping -q -c 1 -W 1 -s "$argument" "$address" >/dev/null ;;
+	connect) inside bash -c ': <"/dev/tcp/$0/$1"' "$address" "$argument" ;;
+	knock)
+		said=$(kind=connect && packet 2>&1) && return
+		case $?,$said in *refused*) ;; 127,*) return 127 ;; *) return 1 ;; esac
+		;;
+	query)
+		inside bash -c 'exec 3<>"/dev/udp/$0/53" && printf "$1" >&3 &&
+			dd bs=512 count=1 <&3 2>/dev/null | od -An -tu1 -j3 -N1' "$address" "$argument"
+		;;
+	source)
+		inside $ping -q -c 1 -W 1 "$address" >/dev/null || return
+		{ conntrack -L -p icmp || cat /proc/net/nf_conntrack; } 2>/dev/null | grep -F "src=$argument dst=$address type=8" | head -n 1
+		;;
+	esac
+}
+
+# Each line is a packet. It has no result if its pod has ended.
+send() {
+	ping='busybox ping' count=0
+	! command -v ping >/dev/null || ping=ping
+	while read -r number pid pod kind address argument; do
+		[ "$pid" != - ] || pid=$$ pod=''
+		{
+			grep -qs "$pod" "/proc/$pid/cgroup" || exit
+			text=$(packet 2>/dev/null) || text=$(packet 2>/dev/null)
+			section $? "$number" "$text"
+		} &
+		count=$((count + 1))
+		[ $((count % 32)) != 0 ] || wait
+	done
+	wait
+}
+
+read -r function
+"$function"

@@ -1,0 +1,182 @@
+//! Turns the answers into findings: one for each cause. Pure.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::Ipv4Addr,
+};
+
+use serde::Serialize;
+use upkeep::{
+    finding::{Finding, Level},
+    ui::list,
+};
+
+use super::{
+    causes::{Cause, Network, cause},
+    facts::{Answer, Kind, Packet},
+};
+use crate::decide::unread::Unread;
+
+#[derive(Debug, Default)]
+pub struct Report {
+    pub packets: Vec<Sent>,
+    pub findings: Vec<Finding>,
+    pub unread: Vec<Unread>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Sent {
+    pub kind: Kind,
+    pub from_node: String,
+    pub from_pod: Option<String>,
+    pub to_node: Option<String>,
+    pub address: Ipv4Addr,
+    /// Nothing if it was not sent, or a policy may deny it.
+    pub works: Option<bool>,
+}
+
+pub fn unread(evidence: String, hint: impl Into<String>) -> Unread {
+    Unread {
+        level: Level::Warn,
+        evidence,
+        hint: hint.into(),
+    }
+}
+
+fn pair<'a>(packet: &Packet<'a>) -> (&'a str, &'a str) {
+    (&packet.from.0.name, packet.to.map_or("", |(node, _)| &node.name))
+}
+
+impl<'a> Network<'a> {
+    pub fn report(&self, packets: &[Packet<'a>], answers: &[Answer]) -> Report {
+        let lost = packets
+            .iter()
+            .zip(answers)
+            .filter(|(packet, answer)| packet.kind == Kind::PodToPod && **answer == Answer::Lost);
+        let cut: BTreeSet<(&str, &str)> = lost.map(|(packet, _)| pair(packet)).collect();
+        let mut report = Report::default();
+        let mut causes: BTreeMap<(String, String), (&'static str, BTreeSet<&str>)> = BTreeMap::new();
+        let mut unknown: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for (packet, answer) in packets.iter().zip(answers) {
+            // They get lost for the same reason as the small ones.
+            if matches!(packet.kind, Kind::FullSize | Kind::Tcp | Kind::Source) && cut.contains(&pair(packet)) {
+                continue;
+            }
+            let judged = self.judge(packet, answer);
+            report.packets.push(Sent {
+                kind: packet.kind,
+                from_node: packet.from.0.name.clone(),
+                from_pod: (packet.kind != Kind::NodeToPod).then(|| packet.from.1.pod.to_string()),
+                to_node: packet.to.map(|(node, _)| node.name.clone()),
+                address: *packet.address.ip(),
+                works: judged.is_ok().then_some(*answer == Answer::Works),
+            });
+            let Cause { node, text, hint } = match judged {
+                Ok(Some(cause)) => cause,
+                // DNS runs in pods.
+                Ok(None) if *answer == Answer::Works || (packet.kind == Kind::Dns && !cut.is_empty()) => continue,
+                Ok(None) => unexplained(packet, &cut),
+                Err(why) => {
+                    unknown.entry(why).or_default().insert(&packet.from.0.name);
+                    continue;
+                }
+            };
+            causes
+                .entry((text, hint))
+                .or_insert((packet.kind.check(), BTreeSet::new()))
+                .1
+                .insert(node);
+        }
+        report
+            .findings
+            .extend(causes.into_iter().map(|((text, hint), (id, names))| {
+                Finding {
+                    nodes: names.iter().copied().map(str::to_owned).collect(),
+                    ..Finding::new(
+                        id,
+                        Level::Crit,
+                        format!(
+                            "{} {}: {text}",
+                            if names.len() == 1 { "node" } else { "nodes" },
+                            list(&names, 5)
+                        ),
+                    )
+                    .hint(hint)
+                }
+            }));
+        report.unread.extend(
+            unknown
+                .into_iter()
+                .map(|(why, names)| unread(format!("{}: a packet has no result: {why}", list(names, 5)), "")),
+        );
+        report
+    }
+
+    /// The error says why the answer proves nothing.
+    fn judge<'t>(&self, packet: &Packet<'a>, answer: &'t Answer) -> Result<Option<Cause<'a>>, &'t str> {
+        let found = match answer {
+            Answer::Works => return Ok(None),
+            Answer::Unknown(why) => return Err(why),
+            _ => self.explain(packet, answer),
+        };
+        let mut namespaces = [Some(packet.from), packet.to]
+            .into_iter()
+            .flatten()
+            .map(|end| end.1.pod.namespace.as_str())
+            .chain([""]);
+        let is_guarded = namespaces.any(|name| self.targets.guarded.contains(name));
+        match is_guarded
+            && found
+                .as_ref()
+                .is_none_or(|cause| cause.text.contains("cali:") || cause.text.contains("KUBE-POD-FW"))
+        {
+            true => Err("it got lost, but a network policy may deny it"),
+            false => Ok(found),
+        }
+    }
+}
+
+fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<(&str, &str)>) -> Cause<'a> {
+    let node = packet.from.0;
+    let (text, hint) = match (packet.kind, packet.to) {
+        (Kind::NodeToPod, _) => (
+            format!("it cannot reach its pod {}", packet.from.1.pod),
+            "check the firewall of the node, and that in the pod",
+        ),
+        (_, Some((_, to))) if !node.stack.knows(to.pod.address) => (
+            "only its default route leads to the pods of other nodes, and packets get lost there".to_owned(),
+            "check BGP (TCP port 179) or the routes of your cloud",
+        ),
+        (Kind::Tcp, _) => (
+            "its pods reach those of other nodes by ICMP, but not by TCP".to_owned(),
+            "check firewalls, and the checksum offload of the tunnel",
+        ),
+        (_, Some((other, _))) => {
+            let losses = |name: &str| cut.iter().filter(|(from, to)| *from == name || *to == name).count();
+            let worse = if losses(&other.name) > losses(&node.name) {
+                other
+            } else {
+                node
+            };
+            let text = "packets of pods get lost between it and other nodes; routes and counted rules show no reason";
+            return cause(
+                worse,
+                text.to_owned(),
+                "allow the tunnel of the CNI in firewalls and security groups: UDP 4789 or 8472, or IP protocol 4",
+            );
+        }
+        (Kind::Dns, None) => (
+            format!("DNS at {} does not answer its pods", packet.address.ip()),
+            "check the pods of DNS, and the checksum offload of the tunnel",
+        ),
+        (_, None) => (
+            format!(
+                "its pods cannot connect to the Service kubernetes at {}",
+                packet.address
+            ),
+            "check kube-proxy, and the firewall of the control plane",
+        ),
+    };
+    cause(node, text, hint)
+}

@@ -1,0 +1,57 @@
+//! The packets of a probe, by node.
+
+use std::collections::BTreeSet;
+
+use upkeep::{
+    output::Format,
+    ui::{Ui, escape},
+};
+
+use crate::probe::{Kind, Sent};
+
+/// With more nodes, one column stands for all others.
+const COLUMNS: usize = 6;
+
+pub fn show(ui: &Ui, format: Format, packets: &[Sent]) {
+    let nodes: BTreeSet<&String> = packets.iter().map(|sent| &sent.from_node).collect();
+    if nodes.is_empty() {
+        return;
+    }
+    let is_square = nodes.len() <= COLUMNS || format == Format::Wide;
+    let numbers: Vec<String> = (1..=nodes.len()).map(|number| format!("TO {number}")).collect();
+    let mut headers: Vec<&str> = vec!["FROM"];
+    headers.extend(if is_square {
+        numbers.iter().map(String::as_str).collect()
+    } else {
+        vec!["OWN PODS", "OTHER NODES"]
+    });
+    headers.extend(["SERVICE", "DNS"]);
+    let row = |(at, from): (usize, &&String)| {
+        let own: Vec<&Sent> = packets.iter().filter(|sent| sent.from_node == **from).collect();
+        let cell = |is_meant: &dyn Fn(&Sent) -> bool| word(ui, own.iter().copied().filter(|sent| is_meant(sent)));
+        let mut cells = vec![format!("{} {}", at + 1, escape(from))];
+        match is_square {
+            true => cells.extend(nodes.iter().map(|to| cell(&|sent| sent.to_node.as_ref() == Some(to)))),
+            false => cells.extend(
+                [true, false]
+                    .map(|is_own| cell(&|sent| sent.to_node.as_ref().is_some_and(|to| (to == *from) == is_own))),
+            ),
+        }
+        cells.extend([Kind::Service, Kind::Dns].map(|kind| cell(&|sent| sent.kind == kind)));
+        cells
+    };
+    ui.data(&ui.table(&headers, nodes.iter().enumerate().map(row).collect()));
+    ui.data("");
+}
+
+/// The worst result.
+fn word<'a>(ui: &Ui, packets: impl Iterator<Item = &'a Sent>) -> String {
+    let styles = ui.out_styles();
+    let ranked = packets.map(|sent| match (sent.works, sent.kind) {
+        (Some(true), _) => (0, styles.good("ok")),
+        (None, _) => (1, styles.warn("?")),
+        (Some(false), Kind::FullSize) => (2, styles.bad("MTU")),
+        (Some(false), _) => (3, styles.bad("FAIL")),
+    });
+    ranked.max().map_or_else(|| styles.dim("-"), |(_, word)| word)
+}

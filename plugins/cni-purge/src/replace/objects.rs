@@ -1,0 +1,61 @@
+//! The objects and settings that change during the move. Pure.
+
+use serde_json::{Value, json};
+
+use super::facts::{Cilium, LABEL, NAME};
+use crate::change::{Edit, Object};
+
+/// In the pod of the agent.
+const CONFIG: &str = "/host/etc/cni/net.d/05-cilium.conflist";
+/// The values of the chart that [`Cilium::final_config`] stands for. The watcher also needs a permission that only the chart grants.
+pub const FINAL_VALUES: &str = "cni.customConf=false,policyEnforcementMode=default,ipv4NativeRoutingCIDR=,operator.unmanagedPodWatcher.restart=true";
+
+impl Cilium<'_> {
+    /// An exclusive agent would rename the configuration of Calico, which is the way back.
+    pub fn node_config(&self) -> Object {
+        let defaults =
+            json!({"write-cni-conf-when-ready": CONFIG, "custom-cni-conf": "false", "cni-exclusive": "false"});
+        Object {
+            path: format!(
+                "/apis/cilium.io/v2/namespaces/{}/ciliumnodeconfigs",
+                self.agent.namespace
+            ),
+            value: json!({"apiVersion": "cilium.io/v2", "kind": "CiliumNodeConfig", "metadata": {"name": NAME},
+                "spec": {"nodeSelector": {"matchLabels": {LABEL: "true"}}, "defaults": defaults}}),
+        }
+    }
+
+    /// Calico masquerades all traffic that leaves its pools. It gives no pod an address of a disabled one.
+    pub fn pools(&self, api: &str) -> Vec<Object> {
+        let pool = |(number, range): (usize, &ipnet::Ipv4Net)| Object {
+            path: format!("{api}/ippools"),
+            value: json!({"apiVersion": api.trim_start_matches("/apis/"), "kind": "IPPool", "metadata": {"name": format!("{NAME}-{number}")},
+                "spec": {"cidr": range.to_string(), "disabled": true, "disableBGPExport": true, "blockSize": 26,
+                    "ipipMode": "Never", "vxlanMode": "Never", "nodeSelector": "!all()"}}),
+        };
+        self.ranges().iter().enumerate().map(pool).collect()
+    }
+
+    pub fn is_final(&self) -> bool {
+        self.setting("enable-policy") != "never" && self.setting("custom-cni-conf") != "true"
+    }
+
+    pub fn final_config(&self) -> Edit {
+        self.config.clone().edit("/data", |data| {
+            for (key, value) in [
+                ("enable-policy", "default"),
+                ("custom-cni-conf", "false"),
+                ("write-cni-conf-when-ready", CONFIG),
+            ] {
+                data[key] = json!(value);
+            }
+            data.as_object_mut().map(|data| data.remove("ipv4-native-routing-cidr"));
+        })
+    }
+}
+
+pub fn label(node: Object, is_set: bool) -> Edit {
+    node.edit(&format!("/metadata/labels/{}", LABEL.replace('/', "~1")), |value| {
+        *value = if is_set { json!("true") } else { Value::Null }
+    })
+}

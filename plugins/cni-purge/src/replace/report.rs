@@ -1,0 +1,116 @@
+//! The preview of a move, its commands for Helm, and its document.
+
+use serde::Serialize;
+use serde_json::Value;
+use upkeep::ui::{Ui, command, escape, list, plural, target_flags};
+
+use super::{facts::Cilium, objects::FINAL_VALUES};
+use crate::facts::Policies;
+
+#[derive(Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    pub dry_run: &'static str,
+    /// For the chart, during the move.
+    pub values: Value,
+    /// Those that use Calico at the start, in their order.
+    pub nodes: Vec<String>,
+    pub pods: usize,
+    pub suspended_policies: Policies,
+    pub lost_policies: Policies,
+    pub warnings: Vec<String>,
+}
+
+impl Report {
+    pub fn preview(&self, ui: &Ui) {
+        let switch = format!(
+            "one at a time, for {}: evacuate it, switch it to Cilium, restart its DaemonSet pods, probe, uncordon it",
+            list(&self.nodes, 10)
+        );
+        let first = [
+            "probe the pod network",
+            "create a CiliumNodeConfig, and a disabled IPPool for the range of Cilium",
+            &switch,
+        ];
+        let last = [
+            "turn on policies in cilium-config, and restart the agents of Cilium",
+            "remove Calico from all nodes and from the cluster",
+        ];
+        ui.status("Steps:");
+        ui.steps(
+            first
+                .into_iter()
+                .filter(|_| !self.nodes.is_empty())
+                .chain(last)
+                .map(escape),
+        );
+        if self.pods > 0 {
+            ui.paragraph(&format!("This evicts {}; budgets hold.", plural(self.pods, "pod")));
+        }
+        self.warnings.iter().for_each(|text| ui.warning(&escape(text)));
+        for (Policies { count, names }, effect) in [
+            (
+                &self.suspended_policies,
+                "switched nodes do not enforce these NetworkPolicies until the last node is done",
+            ),
+            (
+                &self.lost_policies,
+                "these policies of Calico do not carry over, and are deleted after a backup",
+            ),
+        ] {
+            if *count > 0 {
+                ui.warning(&format!("{effect} ({count} in all): {}", escape(&names.join(", "))));
+            }
+        }
+    }
+}
+
+/// `helm upgrade` for the release of Cilium, in the cluster of this run.
+fn helm(cilium: Option<&Cilium<'_>>, more: &[&str]) -> String {
+    let release = cilium.and_then(|cilium| cilium.config.meta().annotations.remove("meta.helm.sh/release-name"));
+    let namespace = cilium.map_or("kube-system", |cilium| &cilium.agent.namespace);
+    let mut target: Vec<String> = target_flags()
+        .iter()
+        .map(|flag| flag.replacen("--context=", "--kube-context=", 1))
+        .collect();
+    if !target.iter().all(|flag| flag.starts_with("--kube")) {
+        target = vec!["--kubeconfig=FILE".to_owned()];
+    }
+    // Without a version, Helm would also update Cilium.
+    let version = cilium.and_then(|cilium| {
+        cilium
+            .agent
+            .images
+            .iter()
+            .find_map(|image| image.split_once(":v")?.1.split('@').next())
+    });
+    let mode = if cilium.is_some() {
+        vec!["--reuse-values", "--version", version.unwrap_or("VERSION")]
+    } else {
+        vec!["--install"]
+    };
+    let words = [release.as_deref().unwrap_or("cilium"), "cilium/cilium", "-n", namespace]
+        .into_iter()
+        .chain(mode);
+    command(
+        "helm upgrade",
+        words
+            .chain(more.iter().copied())
+            .chain(target.iter().map(String::as_str)),
+    )
+}
+
+pub fn install_hint(cilium: Option<&Cilium<'_>>) -> String {
+    let restart = if cilium.is_some() { ", and restart its pods" } else { "" };
+    format!(
+        "save the values as cilium.yaml, run '{}'{restart}; then re-run",
+        helm(cilium, &["-f", "cilium.yaml"])
+    )
+}
+
+pub fn final_warning(cilium: &Cilium<'_>) -> String {
+    format!(
+        "while Helm has the values of the move, its next upgrade can turn policies off; store the final ones: '{}'",
+        helm(Some(cilium), &["--set", FINAL_VALUES])
+    )
+}
