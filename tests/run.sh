@@ -76,11 +76,11 @@ if [ "${RUST_TEST_THREADS:-}" != 1 ]; then
 	lane finalize:7 &
 	wait
 	lane cni_purge:3 &
-	lane shared:4 bed:3 krew:4 &
+	lane bed:3 krew:4 &
 	wait
 fi
-# Alone: on a busy machine, etcd-status rightly reports slow members.
-lane etcd_status:4 docs:4 '*:4' &
+# Alone: on a busy machine, etcd-status rightly reports slow members, and completion gives up.
+lane shared:4 etcd_status:4 docs:4 '*:4' &
 wait
 
 echo "The tests took $((SECONDS / 60)) min $((SECONDS % 60)) s."
