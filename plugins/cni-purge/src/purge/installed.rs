@@ -303,7 +303,7 @@ fn unfit_nodes(preview: &Preview) -> Vec<Refusal> {
 }
 
 /// The headline of an evacuation speaks only for its own part of the run.
-pub fn with_reasons(error: Error, part: &Error) -> Error {
+fn with_reasons(error: Error, part: &Error) -> Error {
     part.hints()
         .iter()
         .fold(part.causes().iter().fold(error, Error::caused_by), Error::hint)
