@@ -123,6 +123,9 @@ pub fn paste_into(mut shell: Command, lines: &str) -> Ran {
     shell
         .env_clear()
         .env("PATH", format!("{}:/usr/bin:/bin", folders.join(":")));
+    // Without a home, kubectl writes its cache to the current folder.
+    let cache = tempfile::tempdir().unwrap();
+    shell.env("KUBECACHEDIR", cache.path());
     shell.args(["-c", lines]).stdin(Stdio::null());
     run(shell)
 }
