@@ -5,6 +5,7 @@ pub mod about;
 pub mod access;
 pub mod args;
 pub mod backup;
+pub mod checks;
 pub mod client;
 pub mod complete;
 pub mod deletion;
@@ -17,6 +18,7 @@ pub mod manual;
 pub mod node;
 pub mod output;
 pub mod pods;
+mod random;
 pub mod report;
 pub mod sandbox;
 pub mod signals;
@@ -31,6 +33,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 pub use error::{Error, Exit, Result};
+pub use random::random;
 
 /// How long an interrupted run waits for a blocked terminal.
 const LAST_WORDS: Duration = Duration::from_secs(2);

@@ -14,7 +14,7 @@ use crate::{
     args::{is_subdomain, parse_duration},
     client::Connection,
     error::{is_transient, status},
-    ui::{Ui, command, command_on, escape, human_duration, list, target_flags},
+    ui::{Ui, command, command_on, escape, foreign_flags, human_duration, list, target_flags},
 };
 
 const LIMIT: Duration = Duration::from_secs(1_800);
@@ -29,7 +29,7 @@ pub struct VeleroArgs {
     pub velero: Option<String>,
 
     /// Time limit for that backup; 0 means no limit [default: 30m]
-    #[arg(long, value_name = "DURATION", requires = "velero", value_parser = parse_duration, hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", requires = "velero", value_parser = parse_duration)]
     pub velero_timeout: Option<Duration>,
 }
 
@@ -169,17 +169,13 @@ impl Planned<'_> {
 
 /// `velero` has only two of the flags with which kubectl chooses a cluster.
 fn restore_hint(name: &str, namespace: &str, target: &[String]) -> String {
-    let mut flags: Vec<String> = target
-        .iter()
-        .map(|flag| flag.replacen("--context=", "--kubecontext=", 1))
-        .collect();
-    let mut text = "to restore it";
-    if !flags.iter().all(|flag| flag.starts_with("--kube")) {
-        (text, flags) = (
+    let (text, flags) = match foreign_flags(target, "--kubecontext") {
+        Some(flags) => ("to restore it", flags),
+        None => (
             "to restore it, with a kubeconfig of this cluster as FILE",
             vec!["--kubeconfig=FILE".to_owned()],
-        );
-    }
+        ),
+    };
     let words = ["--from-backup", name, "-n", namespace]
         .into_iter()
         .chain(flags.iter().map(String::as_str));

@@ -267,7 +267,7 @@ fn help_of_all_flags() {
           --ssh-host <NODE=ADDRESS>
               Connect to this address of a node instead of the address in the cluster; can be repeated
 
-          --sudo
+          --sudo[=<BOOL>]
               Run commands on nodes as root, with sudo. Asks once for its password, or runs
               $SUDO_ASKPASS
 

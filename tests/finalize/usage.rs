@@ -257,83 +257,31 @@ fn the_short_help() {
     insta::assert_snapshot!(offline(&["-h"]).text(), @"
     Show why an object is not deleted, and fix that with the least force
 
-    Usage: kubectl finalize KIND NAME [flags]
-           kubectl finalize KIND/NAME [flags]
-           kubectl finalize scan [flags]
-           kubectl finalize preflight ns NAME [flags]
-           kubectl finalize orphans [NAMESPACE...] [--clean] [flags]
-           kubectl finalize restore DIR [flags]
-           kubectl finalize explain FINALIZER
-           kubectl finalize explain --list [--risk RISK]
-
-    Arguments:
-      [KIND NAME]...  The stuck object: KIND NAME, or KIND/NAME
-
-    Options:
-          --force-up-to <FORCE>             Maximum force that finalize may use [possible values: wait, repair, evict-user,
-                                            narrow, neutralise, strip, finalize]
-          --even-if-alive[=<BOOL>]          Also remove finalizers whose controller is alive or may be alive
-          --clean[=<BOOL>]                  With orphans: delete them, by re-creating and deleting their namespace
-          --list[=<BOOL>]                   With explain: show all known finalizers
-      -y, --yes[=<BOOL>]                    Answer yes to every question; this allows no more force than --force-up-to
-      -w, --watch[=<BOOL>]                  Change nothing, and print changes until the object is deleted
-          --leave-behind <RESOURCE>         Resources or API groups that a namespace may leave behind if they cannot be
-                                            listed
-          --powered-off[=<NODE>]            Confirm that the machines of these nodes are powered off
-          --dry-run[=<none|client|server>]  Show causes and steps, and change nothing [possible values: none, client,
-                                            server]
-          --plan-out <FILE>                 Write the allowed steps to a new file, and change nothing
-          --apply <FILE>                    Apply only the steps in a file of --plan-out, if they are still needed
-          --timeout <DURATION>              Time limit for the whole run; 0 means no limit
-          --knowledge <FILE>                File with more finalizers, which take precedence over the built-in ones
-          --risk <RISK>                     With explain --list: show only finalizers with this risk [possible values:
-                                            bookkeeping, orphans, external, data]
-      -o, --output <json|yaml>              Output format [possible values: json, yaml]
-      -h, --help                            Print help (see more with '--help')
-      -V, --version                         Print version
-
-    Cluster options:
-          --kubeconfig <FILE>  Use only this kubeconfig file
-          --context <NAME>     Use this context of the kubeconfig instead of the current one
-      -n, --namespace <NAME>   Use this namespace instead of the namespace of the context
+    Usage: kubectl finalize KIND NAME | COMMAND [flags]
 
     Examples:
-      # Show why a namespace is stuck, fix it step by step, and wait until it is deleted
-      kubectl finalize ns stuck
+      kubectl finalize ns stuck           # show the causes, ask, fix them
+      kubectl finalize pvc/data -n shop   # the same for any other object
+      kubectl finalize scan               # find everything that is stuck
+      kubectl finalize preflight ns shop  # check before you delete it
+      kubectl finalize orphans            # find objects without a namespace
+      kubectl finalize restore DIR        # restore what a run has changed
+      kubectl finalize explain --list     # list the known finalizers
 
-      # Only show causes and steps; write the steps to a file, and apply exactly these later
-      kubectl finalize ns stuck --dry-run=client
-      kubectl finalize ns stuck --force-up-to=strip --plan-out=plan.json
-      kubectl finalize --apply=plan.json --force-up-to=strip
+    Common flags:
+          --force-up-to=FORCE   Maximum force: wait, repair, evict-user, narrow,
+                                neutralise, strip (removes finalizers), finalize
+          --powered-off=NODE    Confirm that the machine of this node is off
+      -w, --watch               Change nothing, and wait for the deletion
+          --timeout=DURATION    Time limit for the whole run
+      -n, --namespace=NAME      Namespace of the object
 
-      # Also remove the pods of a node whose machine is definitely powered off
-      kubectl finalize ns stuck --force-up-to=repair --powered-off=node1
-
-      # Fix any other object
-      kubectl finalize pvc/data -n shop
-
-      # Find everything in the cluster that is stuck or will get stuck
-      kubectl finalize scan
-
-      # Check what would hold a namespace if you deleted it now
-      kubectl finalize preflight ns shop
-
-      # List objects whose namespace does not exist, and delete them
-      kubectl finalize orphans
-      kubectl finalize orphans shop --clean
-
-      # Restore the objects that a run has changed or deleted
-      kubectl finalize restore ~/.local/state/kubectl-upkeep/finalize/CLUSTER/RUN
-
-      # Explain a finalizer: its purpose, its controller, and the risk of removing it by force
-      kubectl finalize explain kubernetes.io/pvc-protection
-
-      # List the finalizers whose removal by force leaves something behind outside of the cluster
-      kubectl finalize explain --list --risk=external
-
-    Exit codes:
-      0 deleted, or a dry run   1 failed, or findings   2 usage   3 refused, nothing was changed
-      4 still held, or orphans left   5 --timeout expired   130 interrupted   143 terminated
+    Flags of all plugins:
+          --dry-run=client      Show what would happen, and change nothing
+      -y, --yes                 Do not ask for confirmation
+      -o, --output=json|yaml    Print one document for programs
+          --help                Show all commands, flags and exit codes
+    Cluster flags, as in kubectl: --kubeconfig, --context, --as and the others
     --- stderr
     --- exit Some(0)
     ");

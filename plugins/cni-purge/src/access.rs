@@ -267,14 +267,9 @@ async fn machines(
     Ok(join_all(reads).await)
 }
 
-/// Requests to the API server end with `--timeout`, unless `--request-timeout` is set.
 async fn connect(cli: &Cli, ui: &Ui) -> Result<Connection> {
-    let mut limits = Limits::from_args(&cli.kube);
-    if cli.kube.request_timeout.is_none() {
-        limits.request = Some(cli.timeout);
-    }
     let options = Options {
-        limits,
+        limits: Limits::within(&cli.kube, cli.timeout),
         interactive: true,
     };
     connect_with(&cli.kube, &AGENT, ui, options).await

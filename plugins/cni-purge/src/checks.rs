@@ -1,50 +1,16 @@
 //! The descriptions of the checks of `doctor`, for `explain`, completion, `--only` and `--skip`.
 
-use serde::{Deserialize, Serialize};
-use upkeep::{Error, Result};
+use upkeep::checks::Checks;
 
-const CHECKS: &str = include_str!("../knowledge/checks.yaml");
-
+pub const CHECKS: Checks = Checks(include_str!("../knowledge/checks.yaml"));
 /// The checks of `--probe`: pods, the Service, DNS.
 pub const PROBED: [&str; 3] = ["C30", "C31", "C32"];
-
-/// One check.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Check {
-    /// `C01`.
-    pub id: String,
-    /// The problem in a few words.
-    pub title: String,
-    /// The levels of its findings: `INFO, WARN`.
-    pub levels: String,
-    /// When it reports a finding, and why that matters.
-    pub meaning: String,
-    /// How to fix the problem.
-    pub fix: String,
-    /// The documentation or the issue behind it.
-    pub sources: Vec<String>,
-}
-
-/// All checks.
-///
-/// # Errors
-/// Never: the tests read the same data.
-pub fn all() -> Result<Vec<Check>> {
-    serde_yaml::from_str(CHECKS)
-        .map_err(|error| Error::failed("cannot read the descriptions of the checks").caused_by(error))
-}
-
-/// The IDs, without parsing the rest: every command line needs them.
-pub fn ids() -> impl Iterator<Item = &'static str> {
-    CHECKS.lines().filter_map(|line| line.strip_prefix("- id: "))
-}
 
 /// The ID that a user has typed: also `c05` and `c5`.
 pub fn find(typed: &str) -> Option<&'static str> {
     let number = |id: &str| -> Option<u8> { id.trim().strip_prefix(['C', 'c'])?.parse().ok() };
     let wanted = number(typed)?;
-    ids().find(|id| number(id) == Some(wanted))
+    CHECKS.ids().find(|id| number(id) == Some(wanted))
 }
 
 #[cfg(test)]
@@ -66,8 +32,8 @@ mod tests {
 
     #[test]
     fn the_checks_can_be_read() {
-        let all = all().unwrap();
-        assert!(all.iter().map(|check| check.id.as_str()).eq(ids()));
+        let all = CHECKS.all().unwrap();
+        assert!(all.iter().map(|check| check.id.as_str()).eq(CHECKS.ids()));
         for check in &all {
             let mut levels = check.levels.split(", ");
             assert!(
@@ -95,10 +61,10 @@ mod tests {
     fn the_page_lists_exactly_these_checks() {
         let page = include_str!("../../../docs/reference/cni-purge.md");
         let rows = page.lines().filter(|line| line.starts_with("| C"));
-        let checks = all().unwrap();
+        let checks = CHECKS.all().unwrap();
         let expected = checks
             .iter()
-            .map(|Check { id, title, levels, .. }| format!("| {id} | {title} | {levels} |"));
+            .map(|upkeep::checks::Check { id, title, levels, .. }| format!("| {id} | {title} | {levels} |"));
         assert!(rows.eq(expected));
     }
 
@@ -115,8 +81,8 @@ mod tests {
             let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
             used.extend(lines.flat_map(ids_in));
         }
-        let described: BTreeSet<String> = ids().map(str::to_owned).collect();
+        let described: BTreeSet<String> = CHECKS.ids().map(str::to_owned).collect();
         assert_eq!(used, described);
-        assert_eq!(ids_in(CHECKS), described);
+        assert_eq!(ids_in(CHECKS.0), described);
     }
 }

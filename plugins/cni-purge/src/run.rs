@@ -88,14 +88,14 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
 }
 
 fn explain(cli: &Cli, ui: &Ui, word: Option<&str>) -> Result<Exit> {
-    let (catalogue, checks) = (catalogue(cli)?, checks::all()?);
+    let (catalogue, checks) = (catalogue(cli)?, checks::CHECKS.all()?);
     let format = cli.output.unwrap_or_default();
     let Some(word) = word else {
         return render::explain::all(ui, format, &checks, &catalogue);
     };
     let id = checks::find(word);
     if let Some(check) = checks.iter().find(|check| Some(check.id.as_str()) == id) {
-        return render::explain::check(ui, format, check);
+        return upkeep::checks::explain(ui, format, check);
     }
     match catalogue.entry(catalogue.spelling(word)) {
         Some(entry) => render::explain::cni(ui, format, entry),

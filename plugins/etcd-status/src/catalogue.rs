@@ -1,53 +1,20 @@
 //! The descriptions of the checks, for `explain`, completion, `--only` and `--skip`.
 
-use serde::{Deserialize, Serialize};
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    checks::{Check, Checks},
+};
 
-const CHECKS: &str = include_str!("../knowledge/checks.yaml");
-
-/// One check.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Entry {
-    /// `Q1`.
-    pub id: String,
-    /// The problem in a few words.
-    pub title: String,
-    /// The verdicts and the states of members that come from it: `AT RISK`, `Down`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub shown_as: Vec<String>,
-    /// The levels of its findings: `INFO, WARN`.
-    pub levels: String,
-    /// When it reports a finding, and why that matters.
-    pub meaning: String,
-    /// How to fix the problem.
-    pub fix: String,
-    /// The documentation or the issue behind it.
-    pub sources: Vec<String>,
-}
-
-/// All checks.
-///
-/// # Errors
-/// Never: the tests read the same data.
-pub fn all() -> Result<Vec<Entry>> {
-    serde_yaml::from_str(CHECKS)
-        .map_err(|error| Error::failed("cannot read the descriptions of the checks").caused_by(error))
-}
-
-/// The IDs, without parsing the rest: every command line needs them.
-pub fn ids() -> impl Iterator<Item = &'static str> {
-    CHECKS.lines().filter_map(|line| line.strip_prefix("- id: "))
-}
+pub const CHECKS: Checks = Checks(include_str!("../knowledge/checks.yaml"));
 
 /// The check with this ID, or behind this verdict or state, in upper or lower case.
 ///
 /// # Errors
 /// An unknown word.
-pub fn one(word: &str) -> Result<Entry> {
+pub fn one(word: &str) -> Result<Check> {
     let plain = |name: &str| name.replace(['-', ' '], "").to_ascii_lowercase();
     let is = |name: &str| plain(name) == plain(word);
-    let mut found = all()?.into_iter();
+    let mut found = CHECKS.all()?.into_iter();
     let found = found.find(|entry| is(&entry.id) || entry.shown_as.iter().any(|name| is(name)));
     found.ok_or_else(|| {
         Error::usage(format!(
@@ -65,10 +32,10 @@ mod tests {
 
     #[test]
     fn the_checks_can_be_read() {
-        let all = all().unwrap();
+        let all = CHECKS.all().unwrap();
         assert_eq!(
             all.iter().map(|entry| entry.id.as_str()).collect::<Vec<_>>(),
-            ids().collect::<Vec<_>>()
+            CHECKS.ids().collect::<Vec<_>>()
         );
         for entry in &all {
             let levels = entry.levels.split(", ");
@@ -103,10 +70,10 @@ mod tests {
         let section = section.split("\n## ").next().unwrap();
         let rows = section.lines().filter(|line| line.starts_with("| "));
         let documented: Vec<&str> = rows.filter(|line| !line.starts_with("| check ")).collect();
-        let checks = all().unwrap();
+        let checks = CHECKS.all().unwrap();
         let expected: Vec<String> = checks
             .iter()
-            .map(|Entry { id, title, levels, .. }| format!("| {id} | {title} | {levels} |"))
+            .map(|Check { id, title, levels, .. }| format!("| {id} | {title} | {levels} |"))
             .collect();
         assert_eq!(documented, expected);
     }
@@ -128,10 +95,10 @@ mod tests {
         };
         let words = PAGE
             .lines()
-            .chain(CHECKS.lines())
+            .chain(CHECKS.0.lines())
             .flat_map(|line| line.split(|c: char| !c.is_alphanumeric()));
         let named: std::collections::BTreeSet<&str> = words.filter(is_id).collect();
-        assert_eq!(named, ids().collect());
+        assert_eq!(named, CHECKS.ids().collect());
     }
 
     /// Each check that can report a finding is described.
@@ -153,7 +120,7 @@ mod tests {
                 );
             }
         }
-        let known: std::collections::BTreeSet<String> = ids().map(str::to_owned).collect();
+        let known: std::collections::BTreeSet<String> = CHECKS.ids().map(str::to_owned).collect();
         assert_eq!(used, known);
     }
 }

@@ -42,7 +42,8 @@ pub fn main() -> ExitCode {
         return code;
     }
     let has_endpoints = std::env::var_os("ETCDCTL_ENDPOINTS").is_some_and(|urls| !urls.is_empty());
-    let cli: cli::Cli = upkeep::args::parse_from(cli::etcdctl::translate(std::env::args_os().collect(), has_endpoints));
+    let arguments = cli::etcdctl::translate(std::env::args_os().collect(), has_endpoints);
+    let cli: cli::Cli = upkeep::args::parse_with_summary(arguments, cli::SUMMARY);
     let ui = upkeep::ui::Ui::from_env();
     upkeep::run(&ui, run::run(&cli, &ui))
 }

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use serde::Serialize;
-use upkeep::{Exit, Result, args::DryRun, client::log_to_stderr, ui::Ui};
+use upkeep::{Exit, Result, args::DryRun, checks, client::log_to_stderr, ui::Ui};
 
 use crate::{
     access::Access,
@@ -39,8 +39,13 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
                 false => Ok(exit(&diagnosis)),
             }
         }
-        Wanted::Explain(None) => render::explain::all(ui, cli.output, &catalogue::all()?),
-        Wanted::Explain(Some(word)) => render::explain::one(ui, cli.output, &catalogue::one(&word)?),
+        Wanted::Explain(word) => {
+            let format = cli.output.and_then(render::Form::document).unwrap_or_default();
+            match word {
+                None => checks::list(ui, format, &catalogue::CHECKS.all()?),
+                Some(word) => checks::explain(ui, format, &catalogue::one(&word)?),
+            }
+        }
         Wanted::Hosts(names) => hosts::run(cli, ui, names).await,
         Wanted::Sizes => render::sizes::print(ui, cli.output),
         Wanted::WhatIf(words) => what_if(cli, ui, words).await,

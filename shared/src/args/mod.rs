@@ -10,7 +10,7 @@ mod typos;
 pub use dry_run::DryRun;
 pub use duration::{parse_duration, parse_request_timeout};
 pub use names::{NAMESPACE, NODE, is_kind, is_label, is_subdomain, namespace_name, node_name, without_kind};
-pub use typos::{meant, parse, parse_from};
+pub use typos::{meant, parse, parse_from, parse_with_summary};
 
 use std::path::PathBuf;
 
@@ -36,71 +36,71 @@ pub struct KubeArgs {
     pub namespace: Option<String>,
 
     /// Use this cluster of the kubeconfig instead of the cluster of the context
-    #[arg(long, value_name = "NAME", hide_short_help = true, add = ArgValueCompleter::new(complete::clusters))]
+    #[arg(long, value_name = "NAME", add = ArgValueCompleter::new(complete::clusters))]
     pub cluster: Option<String>,
 
     /// Use this user of the kubeconfig instead of the user of the context
-    #[arg(long, value_name = "NAME", hide_short_help = true, add = ArgValueCompleter::new(complete::users))]
+    #[arg(long, value_name = "NAME", add = ArgValueCompleter::new(complete::users))]
     pub user: Option<String>,
 
     /// Connect to this API server instead of the server in the kubeconfig
-    #[arg(long, short = 's', value_name = "URL", hide_short_help = true)]
+    #[arg(long, short = 's', value_name = "URL")]
     pub server: Option<String>,
 
     /// Authenticate with this bearer token
-    #[arg(long, value_name = "TOKEN", hide_short_help = true)]
+    #[arg(long, value_name = "TOKEN")]
     pub token: Option<Secret>,
 
     /// Impersonate this user or service account
-    #[arg(long = "as", value_name = "USER", hide_short_help = true)]
+    #[arg(long = "as", value_name = "USER")]
     pub impersonate: Option<String>,
 
     /// Impersonate this UID
-    #[arg(long = "as-uid", value_name = "UID", hide_short_help = true)]
+    #[arg(long = "as-uid", value_name = "UID")]
     pub impersonate_uid: Option<String>,
 
     /// Impersonate this group; can be repeated
-    #[arg(long = "as-group", value_name = "GROUP", hide_short_help = true)]
+    #[arg(long = "as-group", value_name = "GROUP")]
     pub impersonate_groups: Vec<String>,
 
     /// Impersonate this extra attribute; can be repeated
-    #[arg(long = "as-user-extra", value_name = "KEY=VALUE", hide_short_help = true, value_parser = parse_extra)]
+    #[arg(long = "as-user-extra", value_name = "KEY=VALUE", value_parser = parse_extra)]
     pub impersonate_extra: Vec<(String, String)>,
 
     /// Verify the certificate of the API server with this CA (PEM)
-    #[arg(long, value_name = "FILE", hide_short_help = true, value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub certificate_authority: Option<PathBuf>,
 
     /// Authenticate with this client certificate (PEM)
-    #[arg(long, value_name = "FILE", hide_short_help = true, value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub client_certificate: Option<PathBuf>,
 
     /// Private key of the client certificate (PEM)
-    #[arg(long, value_name = "FILE", hide_short_help = true, value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub client_key: Option<PathBuf>,
 
     /// Do not verify the certificate of the API server. Attackers can then read and change all traffic
     #[arg(
-        long, value_name = "BOOL", hide_short_help = true, num_args = 0..=1, require_equals = true,
+        long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
         default_missing_value = "true", value_parser = parse_bool
     )]
     pub insecure_skip_tls_verify: Option<bool>,
 
     /// Expect this name in the certificate of the API server instead of its host name
-    #[arg(long, value_name = "NAME", hide_short_help = true)]
+    #[arg(long, value_name = "NAME")]
     pub tls_server_name: Option<String>,
 
     /// Time limit for one request, with a unit (1s, 2m, 3h) or in seconds; 0 means no limit [default: 60s]
-    #[arg(long, value_name = "TIME", hide_short_help = true, value_parser = parse_request_timeout)]
+    #[arg(long, value_name = "TIME", value_parser = parse_request_timeout)]
     pub request_timeout: Option<std::time::Duration>,
 
     /// Ignored, because the plugin caches nothing
-    #[arg(long, value_name = "DIR", hide_short_help = true, value_hint = clap::ValueHint::DirPath)]
+    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     pub cache_dir: Option<PathBuf>,
 
     /// Do not request compressed responses
     #[arg(
-        long, value_name = "BOOL", hide_short_help = true, num_args = 0..=1, require_equals = true,
+        long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
         default_missing_value = "true", value_parser = parse_bool
     )]
     pub disable_compression: Option<bool>,
@@ -111,8 +111,7 @@ pub struct KubeArgs {
         short = 'v',
         value_name = "N",
         default_value_t = 0,
-        hide_default_value = true,
-        hide_short_help = true
+        hide_default_value = true
     )]
     pub verbosity: u8,
 }

@@ -97,6 +97,17 @@ impl Limits {
         idle: Duration::from_secs(75),
     };
 
+    /// Requests end with the `--timeout` of a plugin, unless `--request-timeout` is set.
+    pub fn within(args: &KubeArgs, timeout: Duration) -> Self {
+        match args.request_timeout {
+            Some(_) => Self::from_args(args),
+            None => Self {
+                request: Some(timeout),
+                ..Self::DEFAULT
+            },
+        }
+    }
+
     /// The default, with the value of `--request-timeout`.
     pub fn from_args(args: &KubeArgs) -> Self {
         let request = args.request_timeout.or(Self::DEFAULT.request);

@@ -27,7 +27,7 @@ impl Identity {
     /// heartbeat counts.
     pub fn current() -> Self {
         let pid = std::process::id();
-        let (run, machine) = (random_id(), machine());
+        let (run, machine) = (format!("{:016x}", crate::random()), machine());
         let process = machine.as_deref().zip(start_time(pid));
         Self {
             process: process.map(|(machine, started)| fingerprint(&run, &format!("{machine}/{started}"))),
@@ -96,15 +96,6 @@ fn read(path: &str) -> Option<String> {
         .ok()
         .map(|text| text.trim().to_owned())
         .filter(|text| !text.is_empty())
-}
-
-/// 64 random bits: the keys of the standard hasher come from the random source of the system.
-fn random_id() -> String {
-    use std::hash::{BuildHasher, Hasher};
-    let mut hasher = std::collections::hash_map::RandomState::new().build_hasher();
-    hasher.write_u32(std::process::id());
-    hasher.write_i128(jiff::Timestamp::now().as_nanosecond());
-    format!("{:016x}", hasher.finish())
 }
 
 #[cfg(all(test, target_os = "linux"))]

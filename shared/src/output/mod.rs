@@ -4,7 +4,7 @@ mod outcome;
 mod table;
 mod visible;
 
-pub use outcome::outcome;
+pub use outcome::{Framed, framed, outcome};
 pub use table::table;
 
 use serde::Serialize;

@@ -1,20 +1,38 @@
-//! The frame of the document of an operation.
+//! The frame of documents: kind, version and exit code.
 
 use serde::Serialize;
 
 use super::{Format, document};
-use crate::{Error, Result, ui::Ui};
+use crate::{Error, Exit, Result, ui::Ui};
 
+/// A document with the keys that all have.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Document<'a, T> {
+pub struct Framed<T> {
     kind: &'static str,
     version: u8,
+    /// Its other keys.
+    #[serde(flatten)]
+    pub content: T,
+    exit_code: u8,
+}
+
+/// `version` is that of the format of this `kind`.
+pub fn framed<T>(kind: &'static str, version: u8, exit: Exit, content: T) -> Framed<T> {
+    Framed {
+        kind,
+        version,
+        content,
+        exit_code: exit.code(),
+    }
+}
+
+#[derive(Serialize)]
+struct Outcome<'a, T> {
     #[serde(flatten)]
     content: Option<T>,
     #[serde(skip_serializing_if = "Option::is_none")]
     error: Option<Failure<'a>>,
-    exit_code: u8,
 }
 
 #[derive(Serialize)]
@@ -35,17 +53,15 @@ pub fn outcome(
     content: Option<impl Serialize>,
     error: Option<&Error>,
 ) -> Result<()> {
-    let whole = Document {
-        kind,
-        version: 1,
+    let outcome = Outcome {
         content,
         error: error.map(|error| Failure {
             message: error.to_string(),
             causes: error.causes(),
             hints: error.hints(),
         }),
-        exit_code: error.map_or(0, |error| error.exit().code()),
     };
+    let whole = framed(kind, 1, error.map_or(Exit::Done, Error::exit), outcome);
     ui.document(&document(format, &whole)?);
     Ok(())
 }

@@ -19,7 +19,7 @@ pub struct ViaArgs {
     pub via: Option<Via>,
 
     /// Image for temporary pods, which is never pulled. Default: that of a system pod on the node
-    #[arg(long, value_name = "IMAGE", hide_short_help = true)]
+    #[arg(long, value_name = "IMAGE")]
     pub node_image: Option<String>,
 }
 

@@ -9,10 +9,10 @@ use tokio::time::{sleep, timeout};
 
 use super::command::Purpose;
 use super::error::HostError;
-use super::frame::random;
 use super::frame::{Frame, Received, TooLarge};
 use super::meaning::Ended;
 use super::{Host, Script};
+use crate::random;
 
 /// The largest output of a script, in bytes.
 pub(super) const MAX_STDOUT: usize = 16_000_000;

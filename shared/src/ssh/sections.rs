@@ -1,11 +1,26 @@
 //! The parts of a script's output.
 //!
-//! Each part is `KIND LENGTH NAME`, a line break, so many bytes, and another line break. A name must not have a line break: a
-//! script has to leave out such parts. In a script:
-//!
-//! ```sh
-//! section() { printf '%s %s %s\n%s\n' "$1" "${#3}" "$2" "$3"; }
-//! ```
+//! Each part is `KIND LENGTH NAME`, a line break, so many bytes, and another line break. The function `section` of
+//! [`prelude!`](crate::prelude) prints one.
+
+/// The beginning of a script, for `concat!`. A login without a terminal can lack the folders of root in `PATH`.
+#[macro_export]
+macro_rules! prelude {
+    () => {
+        r#"PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin:/var/lib/rancher/rke2/bin
+PATH=$PATH:/var/lib/rancher/k3s/data/current/bin:/var/lib/rancher/k3s/data/current/bin/aux
+
+newline='
+'
+
+# section KIND NAME TEXT. If a name has a line break, somebody wants to forge other sections.
+section() {
+	case $2 in *"$newline"*) return ;; esac
+	printf '%s %s %s\n%s\n' "$1" "${#3}" "$2" "$3"
+}
+"#
+    };
+}
 
 /// A part of the output.
 #[derive(Debug, PartialEq, Eq)]

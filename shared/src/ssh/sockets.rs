@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use super::frame::random;
+use crate::random;
 
 /// For how long connections may take to close.
 const CLOSING: Duration = Duration::from_secs(2);

@@ -43,6 +43,18 @@ pub enum Trust {
     Anyone,
 }
 
+impl Trust {
+    /// # Errors
+    /// The CAs of the system cannot be read.
+    pub fn verifier(&self) -> Result<Arc<dyn ServerCertVerifier>> {
+        Ok(match self {
+            Self::Roots(roots) => Arc::new(Verifier::trusting(roots.iter().cloned())),
+            Self::System => system::verifier()?,
+            Self::Anyone => Arc::new(Verifier::Insecure),
+        })
+    }
+}
+
 /// Trusted CAs and the client certificate.
 #[derive(Debug, Clone)]
 pub struct Tls {
@@ -59,11 +71,7 @@ impl Tls {
     /// # Errors
     /// The CAs of the system cannot be read.
     pub fn client_config(&self, only_1_2: bool) -> Result<ClientConfig> {
-        let verifier: Arc<dyn ServerCertVerifier> = match &self.trust {
-            Trust::Roots(roots) => Arc::new(Verifier::trusting(roots.iter().cloned())),
-            Trust::System => system::verifier()?,
-            Trust::Anyone => Arc::new(Verifier::Insecure),
-        };
+        let verifier = self.trust.verifier()?;
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let builder = ClientConfig::builder_with_provider(provider);
         let builder = match only_1_2 {

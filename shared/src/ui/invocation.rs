@@ -101,6 +101,17 @@ pub fn target_flags() -> Vec<String> {
     given_flags(&TARGET)
 }
 
+/// The same for a program that has only `--kubeconfig` and a flag for the context, such as `helm`. Nothing if these cannot
+/// name the cluster and the user of `target`.
+pub fn foreign_flags(target: &[String], context: &str) -> Option<Vec<String>> {
+    let translate = |flag: &String| match name_of(flag) {
+        "kubeconfig" => Some(flag.clone()),
+        "context" => Some(flag.replacen("--context", context, 1)),
+        _ => None,
+    };
+    target.iter().map(translate).collect()
+}
+
 /// The whole command line with more flags, which replace those of the same name.
 pub fn rerun<'a>(more: impl IntoIterator<Item = &'a str>) -> String {
     let more: Vec<&str> = more.into_iter().collect();

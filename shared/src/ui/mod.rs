@@ -18,7 +18,7 @@ mod waiting;
 mod words;
 
 pub(crate) use invocation::Invocation;
-pub use invocation::{given_flags, rerun, target_flags};
+pub use invocation::{foreign_flags, given_flags, rerun, target_flags};
 pub use live::Live;
 pub use shell::{command, command_on, quoted};
 pub use style::Styles;

@@ -47,14 +47,15 @@ fn is_refused(word: &str, flag: &str) -> bool {
         "via" | "node_image" | "step_timeout" => word == "explain",
         "nodes_only"
         | "rescue"
-        | "yes"
-        | "dry_run"
+        | "velero"
+        | "velero_timeout"
         | "force"
         | "delete_emptydir_data"
         | "owner_suspended"
         | "drain_timeout"
         | "take_over"
         | "no_cluster" => COMMANDS.contains(&word),
+        "yes" | "dry_run" => word != "doctor" && COMMANDS.contains(&word),
         "no_ssh" => !matches!(word, "doctor" | "list"),
         "nodes" | "sudo" => word == "explain",
         flag => flag.starts_with("ssh_") && word == "explain",
@@ -64,7 +65,7 @@ fn is_refused(word: &str, flag: &str) -> bool {
 /// IDs of checks.
 pub fn checks(current: &OsStr) -> Vec<CompletionCandidate> {
     let text = current.to_string_lossy().to_ascii_uppercase();
-    matching(checks::ids().map(str::to_owned), &text)
+    matching(checks::CHECKS.ids().map(str::to_owned), &text)
 }
 
 /// The names of the CNIs in the built-in catalogue.
@@ -87,6 +88,7 @@ mod tests {
                 ("nodes_only", "--nodes-only"),
                 ("rescue", "--rescue"),
                 ("yes", "--yes"),
+                ("velero", "--velero"),
                 ("dry_run", "--dry-run=client"),
                 ("no_ssh", "--no-ssh"),
                 ("nodes", "--node=a"),
@@ -94,7 +96,12 @@ mod tests {
                 ("ssh_user", "--ssh-user=a"),
                 ("timeout", "--timeout=5s"),
             ] {
-                let is_error = parse(&format!("{word} {typed}")).wanted().is_err();
+                let fix = if word == "doctor" && flag != "no_ssh" {
+                    " --fix"
+                } else {
+                    ""
+                };
+                let is_error = parse(&format!("{word}{fix} {typed}")).wanted().is_err();
                 assert_eq!(is_refused(word, flag), is_error, "{word} {typed}");
             }
         }

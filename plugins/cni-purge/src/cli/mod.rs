@@ -22,6 +22,9 @@ pub use self::command::{COMMANDS, Wanted};
 use self::removal::RemovalArgs;
 use crate::checks;
 
+/// The text of `-h`.
+pub const SUMMARY: &str = include_str!("summary.txt");
+
 const EXAMPLES: &str = "\
 Examples:
   # Remove Calico: show what would happen, then do it
@@ -123,7 +126,7 @@ pub struct Cli {
     pub timeout: Duration,
 
     /// With --fix and --replace-with: time limit for each step, such as the start of an agent
-    #[arg(long, value_name = "DURATION", default_value = "5m", value_parser = limit(), hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", default_value = "5m", value_parser = limit())]
     pub step_timeout: Duration,
 
     /// Output format
@@ -133,10 +136,6 @@ pub struct Cli {
     /// The flags for the removal of a CNI.
     #[command(flatten)]
     pub removal: RemovalArgs,
-
-    /// The flags of every kubectl command.
-    #[command(flatten)]
-    pub kube: KubeArgs,
 
     /// Do not connect to nodes: use only the API server
     #[arg(long, help_heading = "SSH options")]
@@ -148,6 +147,10 @@ pub struct Cli {
 
     #[command(flatten)]
     pub via: upkeep::pods::ViaArgs,
+
+    /// The flags of every kubectl command.
+    #[command(flatten)]
+    pub kube: KubeArgs,
 }
 
 impl Cli {

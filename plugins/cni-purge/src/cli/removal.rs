@@ -28,7 +28,7 @@ pub struct RemovalArgs {
     pub replace_with: Option<String>,
 
     /// With --replace-with: continue although these checks fail
-    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption"], ignore_case = true, requires = "replace_with", hide_short_help = true)]
+    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption"], ignore_case = true, requires = "replace_with")]
     pub ignore_preflight_errors: Vec<String>,
 
     /// Also evict pods that no controller re-creates, after a backup

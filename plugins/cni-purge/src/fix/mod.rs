@@ -33,13 +33,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access) -> Result<Exit> {
         changer: Changer::new(cli, ui, catalogue, access).await?,
     };
     let mut repairs = diagnosis.repairs.clone();
-    // An agent can need the repairs of its node, and a new setting restarts it anyway.
-    repairs.sort_by_key(|repair| match repair.fix {
-        Fix::OnNode { .. } => 0,
-        Fix::Set(_, Setting::InternalAddress) => 1,
-        Fix::Set(..) => 2,
-        Fix::Restart(_) => 3,
-    });
+    repairs.sort_by_key(|repair| repair.fix.rank());
     let (mut rows, mut rights): (Vec<Repaired>, Vec<Right>) = Default::default();
     for repair in &repairs {
         rows.push(fixer.preview(repair, &mut rights).await?);

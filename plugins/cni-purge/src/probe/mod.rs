@@ -34,6 +34,7 @@ pub use self::{
 use crate::{access::Access, decide::unread::Unread, gather::cluster::Reader};
 
 const SCRIPT: Script = Script::new(concat!(
+    upkeep::prelude!(),
     include_str!("../../../../shared/cni/src/gather/node/common.sh"),
     include_str!("probe.sh")
 ));

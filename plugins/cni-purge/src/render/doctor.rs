@@ -43,14 +43,12 @@ pub fn show(
     exit: Exit,
 ) -> Result<Exit> {
     if format.is_document() {
-        let document = Document {
-            kind: "CniFindings",
-            version: 1,
+        let content = Document {
             findings,
             unread,
             extras,
-            exit_code: exit.code(),
         };
+        let document = output::framed("CniFindings", 1, exit, content);
         ui.document(&output::document(format, &document)?);
         return Ok(exit);
     }
@@ -82,13 +80,10 @@ fn line(styles: &Styles, finding: &Finding, earlier: &[Finding]) -> String {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     findings: &'a [Finding],
     unread: &'a [Unread],
     #[serde(flatten)]
     extras: &'a Extras<'a>,
-    exit_code: u8,
 }
 
 #[cfg(test)]

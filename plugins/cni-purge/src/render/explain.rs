@@ -3,14 +3,12 @@
 use serde::Serialize;
 use upkeep::{
     Exit, Result,
+    checks::{self, Check},
     output::{self, Format},
     ui::Ui,
 };
 
-use crate::{
-    catalogue::{Catalogue, Entry, Role},
-    checks::Check,
-};
+use crate::catalogue::{Catalogue, Entry, Role};
 
 /// Prints a line for each check, and for each CNI.
 ///
@@ -25,8 +23,7 @@ pub fn all(ui: &Ui, format: Format, checks: &[Check], catalogue: &Catalogue) -> 
         ui.document(&output::document(format, &known)?);
         return Ok(Exit::Done);
     }
-    let cells = |check: &Check| vec![check.id.clone(), check.levels.clone(), check.title.clone()];
-    ui.data(&ui.table(&["CHECK", "LEVELS", "PROBLEM"], checks.iter().map(cells).collect()));
+    checks::list(ui, format, checks)?;
     ui.data("");
     let cells = |entry: &Entry| vec![entry.name.clone(), entry.title.clone()];
     ui.data(&ui.table(&["CNI", "TITLE"], catalogue.cnis().map(cells).collect()));
@@ -37,31 +34,6 @@ pub fn all(ui: &Ui, format: Format, checks: &[Check], catalogue: &Catalogue) -> 
 struct Known<'a> {
     checks: &'a [Check],
     cnis: Vec<&'a Entry>,
-}
-
-/// Prints the description of a check.
-///
-/// # Errors
-/// A document that cannot be written.
-pub fn check(ui: &Ui, format: Format, check: &Check) -> Result<Exit> {
-    if format.is_document() {
-        ui.document(&output::document(format, check)?);
-        return Ok(Exit::Done);
-    }
-    let styles = ui.out_styles();
-    ui.data(&format!(
-        "{}  {} ({})",
-        styles.accent(&check.id),
-        check.title,
-        check.levels
-    ));
-    ui.data("");
-    ui.prose(&check.meaning);
-    ui.data("");
-    ui.prose(&format!("{} {}", styles.accent("fix:"), check.fix));
-    ui.data("");
-    check.sources.iter().for_each(|source| ui.data(&styles.dim(source)));
-    Ok(Exit::Done)
 }
 
 /// Prints what belongs to a CNI, in the format of the catalogue: users can begin their own entry with it.

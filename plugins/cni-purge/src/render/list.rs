@@ -63,13 +63,11 @@ pub(super) fn count((_, kinds): &Column, counts: &BTreeMap<&'static str, usize>)
 pub fn show(ui: &Ui, format: Format, list: &List, unread: &[Unread], exit: Exit) -> Result<Exit> {
     let rows = &list.rows;
     if format.is_document() {
-        let document = Document {
-            kind: "CniList",
-            version: 1,
+        let content = Document {
             rows: rows.iter().map(Line::of).collect(),
             unread,
-            exit_code: exit.code(),
         };
+        let document = output::framed("CniList", 1, exit, content);
         ui.document(&output::document(format, &document)?);
         return Ok(exit);
     }
@@ -138,11 +136,8 @@ fn notes(ui: &Ui, has_doubts: bool, rows: &[Row]) {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     rows: Vec<Line<'a>>,
     unread: &'a [Unread],
-    exit_code: u8,
 }
 
 #[derive(Serialize)]

@@ -112,6 +112,13 @@ impl<'a> Facts<'a> {
         })
     }
 
+    /// A node that has just switched, and another one of each CNI. `remaining` still use Calico.
+    pub fn probed_with(&self, node: &'a str, remaining: &BTreeSet<String>) -> Vec<&'a str> {
+        let others = self.nodes.iter().map(|(name, _)| *name).filter(|name| *name != node);
+        let last = |uses_calico: bool| others.clone().rfind(|name| remaining.contains(*name) == uses_calico);
+        [Some(node), last(true), last(false)].into_iter().flatten().collect()
+    }
+
     /// The ranges of the IPPools, except those that this move has created.
     pub fn calico_ranges(&self) -> impl Iterator<Item = &str> {
         let pools = self

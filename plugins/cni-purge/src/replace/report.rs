@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use upkeep::ui::{Ui, command, escape, list, plural, target_flags};
+use upkeep::ui::{Ui, command, escape, foreign_flags, list, plural, target_flags};
 
 use super::{facts::Cilium, objects::FINAL_VALUES};
 use crate::facts::Policies;
@@ -69,13 +69,8 @@ impl Report {
 fn helm(cilium: Option<&Cilium<'_>>, more: &[&str]) -> String {
     let release = cilium.and_then(|cilium| cilium.config.meta().annotations.remove("meta.helm.sh/release-name"));
     let namespace = cilium.map_or("kube-system", |cilium| &cilium.agent.namespace);
-    let mut target: Vec<String> = target_flags()
-        .iter()
-        .map(|flag| flag.replacen("--context=", "--kube-context=", 1))
-        .collect();
-    if !target.iter().all(|flag| flag.starts_with("--kube")) {
-        target = vec!["--kubeconfig=FILE".to_owned()];
-    }
+    let target =
+        foreign_flags(&target_flags(), "--kube-context").unwrap_or_else(|| vec!["--kubeconfig=FILE".to_owned()]);
     // Without a version, Helm would also update Cilium.
     let version = cilium.and_then(|cilium| {
         cilium

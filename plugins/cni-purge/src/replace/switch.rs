@@ -74,19 +74,8 @@ impl Mover<'_> {
         changer.await_ready(agent, node).await?;
         let before = self.residents(node).await?;
         self.leave(host, "calico").await?;
-        let remaining = self.remaining.borrow().clone();
-        let other = |uses_calico: bool| {
-            self.facts
-                .nodes
-                .iter()
-                .map(|(name, _)| *name)
-                .rfind(|name| *name != node && remaining.contains(*name) == uses_calico)
-        };
-        self.probe(
-            &Vec::from_iter([Some(node), other(true), other(false)].into_iter().flatten()),
-            Some(node),
-        )
-        .await?;
+        let nodes = self.facts.probed_with(node, &self.remaining.borrow());
+        self.probe(&nodes, Some(node)).await?;
         // Otherwise, all pods of an ingress controller could be down at the same time.
         let is_late = async || {
             let now = self.residents(node).await?;
@@ -200,13 +189,9 @@ impl Mover<'_> {
                 .into_iter()
                 .map(|finding| (finding.evidence, finding.hint.unwrap_or_default()))
                 .collect();
-            problems.extend(
-                report
-                    .unread
-                    .into_iter()
-                    .filter(|gap| gap.level >= Level::Warn)
-                    .map(|gap| (gap.evidence, gap.hint)),
-            );
+            let (gaps, left_out): (Vec<_>, Vec<_>) =
+                report.unread.into_iter().partition(|gap| gap.level >= Level::Warn);
+            problems.extend(gaps.into_iter().map(|gap| (gap.evidence, gap.hint)));
             let mut own = report
                 .packets
                 .iter()
@@ -219,6 +204,9 @@ impl Mover<'_> {
                 )
             }));
             if problems.is_empty() {
+                left_out
+                    .iter()
+                    .for_each(|gap| self.changer.ui.warning(&escape(&gap.evidence)));
                 return Ok(());
             }
         }

@@ -212,22 +212,10 @@ async fn is_on_a_member(options: &Options, handshakes: Option<&Handshakes>, conn
 /// Invalid flags or kubeconfig.
 pub async fn connect(options: &Options, ui: &Ui) -> Result<Connection> {
     let client = upkeep::client::Options {
-        limits: request_limits(options),
+        limits: upkeep::client::Limits::within(&options.kube, options.timeout),
         interactive: true,
     };
     connect_with(&options.kube, &AGENT, ui, client).await
-}
-
-/// Requests to the API server end with `--timeout`, unless `--request-timeout` is set.
-fn request_limits(options: &Options) -> upkeep::client::Limits {
-    let limits = upkeep::client::Limits::from_args(&options.kube);
-    match options.kube.request_timeout {
-        Some(_) => limits,
-        None => upkeep::client::Limits {
-            request: Some(options.timeout),
-            ..limits
-        },
-    }
 }
 
 fn endpoints(options: &Options, tls: bool) -> Result<BTreeSet<Endpoint>> {

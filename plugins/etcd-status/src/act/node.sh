@@ -2,7 +2,6 @@
 # Each function can run again after it was interrupted. None deletes data of etcd.
 set -eu
 umask 077
-PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin
 manifests=/etc/kubernetes/manifests
 own=/etc/kubernetes/kubectl-upkeep
 entries=/run/kubectl-upkeep-etcd

@@ -35,5 +35,5 @@ pub fn words(current: &OsStr) -> Vec<CompletionCandidate> {
 /// IDs of checks.
 pub fn checks(current: &OsStr) -> Vec<CompletionCandidate> {
     let text = current.to_string_lossy().to_ascii_uppercase();
-    matching(catalogue::ids().map(str::to_owned), &text)
+    matching(catalogue::CHECKS.ids().map(str::to_owned), &text)
 }

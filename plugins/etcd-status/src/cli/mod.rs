@@ -28,6 +28,9 @@ use crate::{
     render::Form,
 };
 
+/// The text of `-h`.
+pub const SUMMARY: &str = include_str!("summary.txt");
+
 const EXAMPLES: &str = "\
 Examples:
   # Show the health of etcd: a kubeconfig is enough
@@ -145,17 +148,11 @@ pub struct Cli {
     pub key: Option<PathBuf>,
 
     /// Log in to etcd as this user. With --endpoints, --user means the same
-    #[arg(
-        long,
-        value_name = "NAME[:PASSWORD]",
-        env = "ETCDCTL_USER",
-        hide_env_values = true,
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "NAME[:PASSWORD]", env = "ETCDCTL_USER", hide_env_values = true)]
     pub etcd_user: Option<Secret>,
 
     /// The password of that user. Without it, the command asks
-    #[arg(long, env = "ETCDCTL_PASSWORD", hide_env_values = true, hide_short_help = true)]
+    #[arg(long, env = "ETCDCTL_PASSWORD", hide_env_values = true)]
     pub password: Option<Secret>,
 
     /// Run only these checks. Verdict and members are always shown
@@ -179,7 +176,7 @@ pub struct Cli {
     pub watch: bool,
 
     /// Time between two repetitions of --watch
-    #[arg(long, value_name = "DURATION", default_value = "2s", value_parser = second(), hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", default_value = "2s", value_parser = second())]
     pub interval: Duration,
 
     /// Measure disks, connections and failures over this time. Default: one second, and only if the first sample shows a problem
@@ -194,10 +191,6 @@ pub struct Cli {
     #[command(flatten)]
     pub operation: OperationArgs,
 
-    /// The flags of every kubectl command.
-    #[command(flatten)]
-    pub kube: KubeArgs,
-
     /// Query etcd through the control plane nodes, and check their files. Every other SSH option implies it
     #[arg(long = "ssh", help_heading = "SSH options")]
     pub by_ssh: bool,
@@ -205,6 +198,10 @@ pub struct Cli {
     /// The flags of connections by SSH.
     #[command(flatten)]
     pub ssh: SshArgs,
+
+    /// The flags of every kubectl command.
+    #[command(flatten)]
+    pub kube: KubeArgs,
 }
 
 /// The command.
@@ -335,7 +332,7 @@ fn file() -> impl TypedValueParser<Value = PathBuf> {
 fn check() -> impl TypedValueParser<Value = String> {
     clap::builder::StringValueParser::new().try_map(|text| {
         let id = text.trim().to_ascii_uppercase();
-        match catalogue::ids().any(|known| known == id) {
+        match catalogue::CHECKS.ids().any(|known| known == id) {
             true => Ok(id),
             false => Err("unknown check; 'kubectl etcd-status explain' lists all checks"),
         }

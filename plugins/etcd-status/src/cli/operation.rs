@@ -41,7 +41,7 @@ pub struct OperationArgs {
     confirm: Option<String>,
 
     /// Time limit of each step, such as the start of a new member
-    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = second())]
+    #[arg(long, visible_alias = "step-timeout", value_name = "DURATION", default_value = "10m", value_parser = second())]
     wait: Duration,
 
     /// With recover: create the cluster again from these data. With snapshot save: the member to read
@@ -57,7 +57,7 @@ pub struct OperationArgs {
     learner: bool,
 
     /// The same as the argument PEER-URL
-    #[arg(long, value_name = "URL", hide_short_help = true)]
+    #[arg(long, value_name = "URL")]
     peer_urls: Option<String>,
 }
 

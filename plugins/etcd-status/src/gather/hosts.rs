@@ -9,11 +9,10 @@ use upkeep::ssh::{Hosts, Script, address};
 use crate::facts::HostAnswer;
 
 /// Prints who logs in, whether sudo works without a password, and which tools exist. Without a line `sudo=`, there is
-/// no sudo. The names of the tools are the input, one in each line. Logins without a terminal can lack the folders of root
-/// and of some distributions in `PATH`.
-const LOOK: Script = Script::new(
-    r#"PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin:/var/lib/rancher/rke2/bin
-echo "user=$(id -un)"
+/// no sudo. The names of the tools are the input, one in each line.
+const LOOK: Script = Script::new(concat!(
+    upkeep::prelude!(),
+    r#"echo "user=$(id -un)"
 if [ "$(id -u)" -eq 0 ]; then
 	echo root=login
 elif ! command -v sudo >/dev/null; then
@@ -26,8 +25,8 @@ else
 fi
 while read -r tool; do
 	if command -v "$tool" >/dev/null; then echo "tool=$tool"; fi
-done"#,
-);
+done"#
+));
 
 /// Connects to a node, and looks for these tools.
 pub async fn look(

@@ -4,6 +4,10 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use serde::Serialize;
+use upkeep::{
+    Exit,
+    output::{Framed, framed},
+};
 use upkeep_etcd::{Id, Version, metrics::Alarm};
 
 use crate::{
@@ -15,8 +19,6 @@ use crate::{
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     time: Timestamp,
     verdict: Verdict,
     #[serde(rename = "clusterID", skip_serializing_if = "Option::is_none")]
@@ -37,7 +39,6 @@ pub struct Document<'a> {
     unchecked: &'a [Unchecked],
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
-    exit_code: u8,
 }
 
 #[derive(Serialize)]
@@ -91,12 +92,10 @@ struct Endpoint<'a> {
 
 impl<'a> Document<'a> {
     /// The document of a status.
-    pub fn of(facts: &'a Facts, diagnosis: &'a Diagnosis) -> Self {
+    pub fn of(facts: &'a Facts, diagnosis: &'a Diagnosis) -> Framed<Self> {
         let margin = diagnosis.margin;
         let known = |number: usize| (diagnosis.verdict != Verdict::Unknown).then_some(number);
-        Self {
-            kind: "EtcdStatus",
-            version: 1,
+        let content = Self {
             time: facts.began,
             verdict: diagnosis.verdict,
             cluster: diagnosis.cluster,
@@ -131,8 +130,9 @@ impl<'a> Document<'a> {
             alarms: diagnosis.alarms.iter().map(|(_, alarm)| *alarm).collect(),
             unchecked: &diagnosis.unchecked,
             next: diagnosis.next(facts),
-            exit_code: u8::from(diagnosis.is_bad()),
-        }
+        };
+        let exit = if diagnosis.is_bad() { Exit::Failed } else { Exit::Done };
+        framed("EtcdStatus", 1, exit, content)
     }
 }
 

@@ -19,12 +19,8 @@ pub fn show(ui: &Ui, form: Option<Form>, hosts: &[HostState]) -> Result<Exit> {
         false => Exit::Failed,
     };
     if let Some(form) = form.and_then(Form::document) {
-        let document = Document {
-            kind: "EtcdHosts",
-            version: 1,
-            hosts,
-            exit_code: exit.code(),
-        };
+        let content = Document { hosts };
+        let document = output::framed("EtcdHosts", 1, exit, content);
         ui.document(&output::document(form, &document)?);
         return Ok(exit);
     }
@@ -59,8 +55,5 @@ pub fn show(ui: &Ui, form: Option<Form>, hosts: &[HostState]) -> Result<Exit> {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     hosts: &'a [HostState],
-    exit_code: u8,
 }

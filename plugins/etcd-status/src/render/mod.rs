@@ -2,7 +2,6 @@
 
 pub mod data;
 mod document;
-pub mod explain;
 pub mod hosts;
 mod narrow;
 pub mod operation;

@@ -44,27 +44,27 @@ pub struct HostArgs {
     if_needed: bool,
 
     /// Run this shell command on the empty node before it reboots or shuts down
-    #[arg(long, value_name = "COMMAND", value_parser = NonEmpty::new(), hide_short_help = true)]
+    #[arg(long, value_name = "COMMAND", value_parser = NonEmpty::new())]
     before_reboot: Option<String>,
 
     /// Between nodes, repeat this local shell command until it succeeds
-    #[arg(long, value_name = "COMMAND", value_parser = NonEmpty::new(), hide_short_help = true)]
+    #[arg(long, value_name = "COMMAND", value_parser = NonEmpty::new())]
     gate: Option<String>,
 
     /// With --rejoin: join as a control plane node, if the cluster no longer shows the role
-    #[arg(long, hide_short_help = true)]
+    #[arg(long)]
     control_plane: bool,
 
     /// With --prune-images: keep images with such a name, where * is any text; can be repeated
-    #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new(), hide_short_help = true)]
+    #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new())]
     keep_image: Vec<String>,
 
     /// Ignore these failed checks: Swap, Services, Mounts, Kubelets, or a check of kubeadm join
-    #[arg(long, value_name = "CHECK", value_delimiter = ',', hide_short_help = true)]
+    #[arg(long, value_name = "CHECK", value_delimiter = ',')]
     ignore_preflight_errors: Vec<String>,
 
     /// Time limit for each step after the drain, such as the return of a node [default: 15m]
-    #[arg(long, value_name = "DURATION", value_parser = step_limit, hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", value_parser = step_limit)]
     step_timeout: Option<Duration>,
 }
 

@@ -30,6 +30,9 @@ use crate::{
     },
 };
 
+/// The text of `-h`.
+pub const SUMMARY: &str = include_str!("summary.txt");
+
 const EXAMPLES: &str = "\
 Examples:
   # Check everything, cordon the node, and evict its pods as fast as their budgets allow
@@ -89,6 +92,7 @@ Exit codes:
     version = upkeep::about::version(env!("CARGO_PKG_VERSION"), env!("UPKEEP_COMMIT")),
     after_help = EXAMPLES,
     args_override_self = true,
+    mut_args = upkeep::args::switch,
     override_usage = "kubectl evacuate NODE... [flags]\n       kubectl evacuate -l SELECTOR [flags]"
 )]
 #[allow(clippy::struct_excessive_bools)]
@@ -128,7 +132,7 @@ pub struct Cli {
     pub skip_wait_for_delete_timeout: i64,
 
     /// Read large lists in pages of this many objects; 0 reads them at once
-    #[arg(long, value_name = "N", default_value_t = 500, hide_short_help = true)]
+    #[arg(long, value_name = "N", default_value_t = 500)]
     pub chunk_size: u32,
 
     /// Show what would happen, and change nothing
@@ -213,8 +217,7 @@ pub struct Cli {
     ///
     /// If more than a third of the nodes is unreachable, the control plane may be cut off, and evacuate refuses. This flag
     /// confirms that their machines are off. It works for up to three unreachable nodes
-    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = node_name, requires = "powered_off",
-        hide_short_help = true, add = ArgValueCompleter::new(complete::nodes))]
+    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = node_name, requires = "powered_off", add = ArgValueCompleter::new(complete::nodes))]
     pub confirm_off: Vec<String>,
 
     /// Take nodes over from another run although its lock is fresh; RUN is the ID that the refusal shows
@@ -246,7 +249,7 @@ pub struct Cli {
     pub parallel: u16,
 
     /// Number of evictions to request at the same time
-    #[arg(long, value_name = "N", default_value_t = 32, value_parser = clap::value_parser!(u16).range(1..=256), hide_short_help = true)]
+    #[arg(long, value_name = "N", default_value_t = 32, value_parser = clap::value_parser!(u16).range(1..=256))]
     pub concurrency: u16,
 
     /// Reason to show to other users, in an annotation, conditions and an Event of the node

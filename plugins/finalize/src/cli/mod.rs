@@ -22,6 +22,9 @@ use upkeep::{
 use self::switches::Switches;
 use crate::{knowledge::Risk, options::Options, remedy::Force};
 
+/// The text of `-h`.
+pub const SUMMARY: &str = include_str!("summary.txt");
+
 const EXAMPLES: &str = "\
 Examples:
   # Show why a namespace is stuck, fix it step by step, and wait until it is deleted
@@ -111,16 +114,15 @@ pub struct Cli {
     pub powered_off: Vec<String>,
 
     /// With --powered-off in a small cluster: name every unreachable node, after you have checked its machine
-    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = node_name, requires = "powered_off",
-        hide_short_help = true, add = ArgValueCompleter::new(complete::powered_off))]
+    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = node_name, requires = "powered_off", add = ArgValueCompleter::new(complete::powered_off))]
     pub confirm_off: Vec<String>,
 
     /// Allow finalize to start this controller, although it then deletes what its objects manage
-    #[arg(long, value_name = "NAMESPACE/NAME", value_delimiter = ',', hide_short_help = true)]
+    #[arg(long, value_name = "NAMESPACE/NAME", value_delimiter = ',')]
     pub start_controller: Vec<String>,
 
     /// Allow finalize to delete this APIService if its backend is down; it is saved first
-    #[arg(long, value_name = "NAME", value_delimiter = ',', hide_short_help = true)]
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
     pub delete_apiservice: Vec<String>,
 
     /// Show causes and steps, and change nothing
@@ -154,7 +156,7 @@ pub struct Cli {
     pub risk: Vec<Risk>,
 
     /// Read large lists in pages of this many objects; 0 reads them at once
-    #[arg(long, value_name = "N", default_value_t = 500, hide_short_help = true)]
+    #[arg(long, value_name = "N", default_value_t = 500)]
     pub chunk_size: u32,
 
     /// Output format

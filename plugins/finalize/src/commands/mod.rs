@@ -8,6 +8,7 @@ mod target;
 
 use upkeep::{Exit, Result, args::DryRun, client::log_to_stderr, ui::Ui};
 
+pub use self::target::parse_plan;
 use crate::{
     cli::{Cli, Command},
     context::Context,

@@ -96,10 +96,9 @@ fn can_exist(
     }
 }
 
-pub fn planned(context: &Context<'_>, file: &Path) -> Result<Plan> {
+pub fn parse_plan(text: &str, file: &Path) -> Result<Plan> {
     let name = file.display();
-    let text = input::read(file, Exit::Failed)?;
-    let plan: Plan = input::json(&text)
+    let plan: Plan = input::json(text)
         .and_then(input::typed)
         .map_err(|e| Error::failed(format!("{name} is not a plan of kubectl finalize")).caused_by(e))?;
     if plan.kind != plan::KIND || plan.version != 1 {
@@ -122,6 +121,12 @@ pub fn planned(context: &Context<'_>, file: &Path) -> Result<Plan> {
         ))
         .hint("write the plan again with --plan-out"));
     }
+    Ok(plan)
+}
+
+pub fn planned(context: &Context<'_>, file: &Path) -> Result<Plan> {
+    let plan = parse_plan(&input::read(file, Exit::Failed)?, file)?;
+    let target = &plan.target;
     if context
         .discovery
         .versions(&target.group, &target.plural)

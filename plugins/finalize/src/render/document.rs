@@ -5,6 +5,7 @@ use std::path::Path;
 use serde::Serialize;
 use upkeep::{
     Exit,
+    output::{Framed, framed},
     report::{Finding, ObjRef},
 };
 
@@ -18,8 +19,6 @@ use crate::{
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     target: &'a Key,
     /// `gone`, `active`, `terminating`, `unknown`.
     state: &'static str,
@@ -41,7 +40,6 @@ pub struct Document<'a> {
     /// The folder with the backup.
     #[serde(skip_serializing_if = "Option::is_none")]
     saved: Option<&'a Path>,
-    exit_code: u8,
 }
 
 #[derive(Serialize)]
@@ -71,7 +69,7 @@ impl<'a> Document<'a> {
         Self { dry_run, saved, ..self }
     }
 
-    pub fn of(diagnosis: &'a Diagnosis, target: &'a Key, attempts: &'a [Attempt], exit: Exit) -> Self {
+    pub fn of(diagnosis: &'a Diagnosis, target: &'a Key, attempts: &'a [Attempt], exit: Exit) -> Framed<Self> {
         let (state, terminating_for) = match &diagnosis.state {
             State::Gone => ("gone", None),
             State::NotDeleted => ("active", None),
@@ -82,9 +80,7 @@ impl<'a> Document<'a> {
             .progressing
             .iter()
             .map(|(object, why)| Progressing { object, why });
-        Document {
-            kind: "Finalize",
-            version: 2,
+        let content = Document {
             target,
             state,
             terminating_for,
@@ -97,8 +93,8 @@ impl<'a> Document<'a> {
             dry_run: "none",
             saved: None,
             steps: attempts.iter().map(StepDocument::of).collect(),
-            exit_code: exit.code(),
-        }
+        };
+        framed("Finalize", 2, exit, content)
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use upkeep::{
     Exit,
+    output::{Framed, framed},
     report::{Finding, ObjRef},
     ui::{Ui, escape, plural},
 };
@@ -15,24 +16,19 @@ use crate::{facts::Key, scan::orphans::Orphans};
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     namespaces: BTreeMap<&'a str, Vec<&'a ObjRef>>,
     findings: &'a [Finding],
-    exit_code: u8,
 }
 
-pub fn document(orphans: &Orphans, exit: Exit) -> Document<'_> {
+pub fn document(orphans: &Orphans, exit: Exit) -> Framed<Document<'_>> {
     let groups = orphans.groups.iter();
-    Document {
-        kind: "Orphans",
-        version: 1,
+    let content = Document {
         namespaces: groups
             .map(|(name, objects)| (name.as_str(), objects.iter().map(|(_, object)| object).collect()))
             .collect(),
         findings: &orphans.unlisted,
-        exit_code: exit.code(),
-    }
+    };
+    framed("Orphans", 1, exit, content)
 }
 
 /// Those of one namespace.

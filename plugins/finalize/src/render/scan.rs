@@ -4,6 +4,7 @@ use k8s_openapi::jiff::Timestamp;
 use serde::Serialize;
 use upkeep::{
     Exit,
+    output::{Framed, framed},
     report::Finding,
     ui::{Ui, escape, list, plural},
 };
@@ -19,24 +20,19 @@ const ROWS: usize = 50;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     stuck: &'a [Stuck],
     findings: &'a [Finding],
-    exit_code: u8,
 }
 
 /// How many finalizers a cell names.
 const NAMED: usize = 5;
 
-pub fn document(scan: &Scan, exit: Exit) -> Document<'_> {
-    Document {
-        kind: "Scan",
-        version: 1,
+pub fn document(scan: &Scan, exit: Exit) -> Framed<Document<'_>> {
+    let content = Document {
         stuck: &scan.stuck,
         findings: &scan.findings,
-        exit_code: exit.code(),
-    }
+    };
+    framed("Scan", 1, exit, content)
 }
 
 pub fn text(scan: &Scan, now: Timestamp, ui: &Ui) -> String {

@@ -135,8 +135,8 @@ impl<'a> Run<'a> {
             &ended.dry_run
         };
         let saved = actions.backup.is_used().then(|| actions.backup.folder());
-        let document = Document::of(&ended.diagnosis, self.target, steps, exit);
-        let document = document.of_run(self.context.options.dry_run.name(), saved);
+        let mut document = Document::of(&ended.diagnosis, self.target, steps, exit);
+        document.content = document.content.of_run(self.context.options.dry_run.name(), saved);
         let is_document = render::as_document(self.context.ui, self.context.options.format, &document)?;
         if !is_document && matches!(exit, Exit::Incomplete | Exit::Deadline) {
             shown.last_state(self, &ended.diagnosis, attempts);

@@ -27,6 +27,7 @@ use crate::{
 const READING: Duration = Duration::from_secs(60);
 
 pub(super) const READ_IPVS: &str = concat!(
+    upkeep::prelude!(),
     include_str!("../gather/node/common.sh"),
     "ipvsadm -S -n && sets=$(ipset list -n) || exit\n",
     "for set in $sets; do case $set in KUBE-*NODE-PORT-*) ipset save \"$set\" || exit ;; esac; done"

@@ -19,8 +19,6 @@
 //! or the login shell, such as the output of a `.bashrc`. The last one has the exit code. So a script that ends with 255
 //! is not taken for an error of `ssh`, and a connection that ends early is noticed.
 
-use std::hash::{BuildHasher as _, Hasher as _, RandomState};
-
 use memchr::memmem;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 
@@ -76,11 +74,6 @@ pub(super) fn start_with_password() -> String {
     format!("sh -c '{WITH_PASSWORD}' sh '{START}'")
 }
 
-/// A random number.
-pub(super) fn random() -> u64 {
-    RandomState::new().build_hasher().finish()
-}
-
 /// The mark of one run.
 pub(super) struct Frame {
     mark: String,
@@ -89,7 +82,7 @@ pub(super) struct Frame {
 impl Frame {
     pub fn new() -> Self {
         Self {
-            mark: format!("upkeep-{:016x}", random()),
+            mark: format!("upkeep-{:016x}", crate::random()),
         }
     }
 

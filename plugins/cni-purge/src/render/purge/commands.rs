@@ -45,6 +45,7 @@ pub fn command(tool: Tool) -> &'static str {
         Tool::Ipvsadm => "ipvsadm, with each line",
         Tool::Bpftool => "bpftool, with each line",
         Tool::Link => "ln -s, with each pair of lines",
+        Tool::Unlink => "rm of the link, with each pair of lines",
         Tool::Rename => "mv -n, with each pair of lines",
         Tool::Write => "writes a file: the first line is its path",
         Tool::Load => "waits until the container runtime has loaded a configuration: its folder, and a text in it",

@@ -32,9 +32,7 @@ pub fn show(ui: &Ui, format: Format, dry_run: DryRun, preview: &Preview, report:
     let is_planned = |plan: &&NodePlan| !report.nodes.iter().any(|ended| ended.node == plan.node);
     let planned = preview.nodes.iter().filter(is_planned);
     let ended = preview.refused.iter().chain(&report.nodes);
-    let document = Document {
-        kind: "CniRemoval",
-        version: 1,
+    let content = Document {
         cni: &preview.cni,
         mode: preview.mode.name(),
         dry_run: dry_run.name(),
@@ -46,8 +44,8 @@ pub fn show(ui: &Ui, format: Format, dry_run: DryRun, preview: &Preview, report:
         unread: &preview.unread,
         uninstall: preview.uninstall.as_ref(),
         backup: report.backup.as_deref(),
-        exit_code: exit.code(),
     };
+    let document = output::framed("CniRemoval", 1, exit, content);
     ui.document(&output::document(format, &document)?);
     Ok(exit)
 }
@@ -55,8 +53,6 @@ pub fn show(ui: &Ui, format: Format, dry_run: DryRun, preview: &Preview, report:
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     cni: &'a str,
     mode: &'static str,
     dry_run: &'static str,
@@ -74,7 +70,6 @@ struct Document<'a> {
     uninstall: Option<&'a Uninstall>,
     #[serde(skip_serializing_if = "Option::is_none")]
     backup: Option<&'a str>,
-    exit_code: u8,
 }
 
 #[derive(Serialize)]

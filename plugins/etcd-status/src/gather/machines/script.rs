@@ -16,11 +16,14 @@ use crate::facts::{INSTALLERS, RESTORE};
 /// counts only if root owns it and its folder. Names with a line break would look like other sections.
 pub const READ: Script = Script::new(TEXT);
 
-const TEXT: &str = r#"section() { printf '%s %s %s\n%s\n' "$1" "${#3}" "$2" "$3"; }
-section clock '' "$(date +%s)"
+const TEXT: &str = concat!(
+    // Before the prelude extends PATH: hints name this tool.
+    "tool=$(command -v crictl || command -v etcdctl)\n",
+    upkeep::prelude!(),
+    r#"section clock '' "$(date +%s)"
 section user '' "$(id -u)"
 section kubelet '' "$(systemctl is-active kubelet 2>/dev/null)"
-section tool '' "$(command -v crictl || command -v etcdctl)"
+section tool '' "$tool"
 net=$(readlink /proc/self/ns/net)
 data=$(stat -c %u /var/lib/rancher/rke2/server/db/etcd 2>/dev/null || stat -c %u /var/lib/etcd 2>/dev/null)
 for comm in /proc/[0-9]*/comm; do
@@ -38,8 +41,6 @@ for comm in /proc/[0-9]*/comm; do
 	fi
 done 2>/dev/null
 IFS=
-newline='
-'
 while read -r pattern; do
 	for path in $pattern; do
 		case $path in
@@ -54,7 +55,8 @@ while read -r pattern; do
 		fi
 	done
 done
-section clock '' "$(date +%s)""#;
+section clock '' "$(date +%s)""#
+);
 
 /// The script returns the end of each file, up to this number of bytes.
 pub const FILE: usize = 32_768;

@@ -14,6 +14,7 @@ use super::facts::{Images, Machine};
 use crate::rules::host::{HostOptions, Operation};
 
 const SCRIPT: Script = Script::new(concat!(
+    upkeep::prelude!(),
     include_str!("../../../../../shared/cni/src/gather/node/common.sh"),
     include_str!("read.sh"),
     include_str!("act.sh")

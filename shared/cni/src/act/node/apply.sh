@@ -131,6 +131,7 @@ run() {
 	bpftool | ipvsadm) each "$tool" ;;
 	mv) $limit xargs -0 -n 2 mv -n -- ;;
 	ln) $limit xargs -0 -n 2 sh -c 'umask 022 && mkdir -p "${1%/*}" && ln -s "$0" "$1"' ;;
+	unlink) $limit xargs -0 -n 2 sh -c '[ "$(readlink "$1")" != "$0" ] || rm "$1"' ;;
 	tc) $limit tc -force -batch - ;;
 	conntrack) forget ;;
 	umount) $limit xargs -0 umount ;;

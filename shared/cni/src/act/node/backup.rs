@@ -11,6 +11,7 @@ use crate::{
 };
 
 const STATE: Script = Script::new(concat!(
+    upkeep::prelude!(),
     include_str!("../../gather/node/common.sh"),
     include_str!("backup.sh")
 ));

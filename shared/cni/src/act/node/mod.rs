@@ -3,7 +3,6 @@
 mod backup;
 
 use std::{
-    hash::{BuildHasher as _, Hasher as _, RandomState},
     pin::pin,
     time::{Duration, Instant},
 };
@@ -23,7 +22,11 @@ use crate::{
 
 /// Gives batches to the tools of a node. It does not end with the connection, and only one can run at a time.
 const APPLY: Script = Script::new(TEXT);
-const TEXT: &str = concat!(include_str!("../../gather/node/common.sh"), include_str!("apply.sh"));
+const TEXT: &str = concat!(
+    upkeep::prelude!(),
+    include_str!("../../gather/node/common.sh"),
+    include_str!("apply.sh")
+);
 
 /// Confirms what `apply.sh` has switched off, or waits until the node has undone it.
 const SETTLE: Script = Script::new(include_str!("settle.sh"));
@@ -91,6 +94,7 @@ pub async fn idle(host: &Host, limit: Duration, ui: &Ui) -> Result<bool, HostErr
 /// What the plugin or `ssh` said.
 pub async fn try_del(host: &Host, input: &str, limit: Duration) -> Result<(), String> {
     const TRY: Script = Script::new(concat!(
+        upkeep::prelude!(),
         include_str!("../../gather/node/common.sh"),
         include_str!("try_del.sh")
     ));
@@ -130,7 +134,7 @@ pub async fn switch_off(
 ) -> Result<SwitchedOff, HostError> {
     // If the user had to type a password, no other connection works without the user.
     login(host, Script::new(":"), b"").await?;
-    let token = format!("{:016x}", RandomState::new().build_hasher().finish());
+    let token = format!("{:016x}", upkeep::random());
     let answer = host.succeed(APPLY, &input(&token, batches), limit).await;
     match &answer {
         Ok(_) => {}
@@ -259,6 +263,7 @@ fn name(tool: Tool) -> &'static str {
         Tool::Ipvsadm => "ipvsadm",
         Tool::Rename => "mv",
         Tool::Link => "ln",
+        Tool::Unlink => "unlink",
         Tool::Write => "write",
         Tool::Load => "load",
         Tool::Sandboxes => "sandboxes",

@@ -258,3 +258,17 @@ fn a_lost_connection_leaves_nothing_half_done() {
         assert!(node.is_clean());
     }
 }
+
+#[test]
+fn the_undo_of_a_link_keeps_a_plugin_that_has_replaced_it() {
+    for shell in shells() {
+        let node = Node::new(shell);
+        let pairs = format!("/old/a\0{}\0/old/b\0{}\0", node.path("bin/a"), node.path("bin/b"));
+        node.apply("-", &[Batch::new(Tool::Link, pairs.clone())]);
+        fs::remove_file(node.path("bin/b")).unwrap();
+        fs::write(node.path("bin/b"), "installed").unwrap();
+        node.apply("-", &[Batch::new(Tool::Unlink, pairs)]);
+        assert_eq!(node.read("bin/b"), "installed");
+        assert_eq!(fs::read_dir(node.path("bin")).unwrap().count(), 1);
+    }
+}

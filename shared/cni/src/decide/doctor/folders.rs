@@ -150,13 +150,11 @@ fn link_plugins(local: &Local, from: &str, to: &str) -> Fix {
         .iter()
         .filter_map(|path| path.strip_prefix(from)?.strip_prefix('/'));
     let missing = programs.filter(|name| local.plugin_file(name).is_none());
-    let (pairs, links): (String, String) = missing
-        .map(|name| (format!("{from}/{name}\0{to}/{name}\0"), format!("{to}/{name}\0")))
-        .unzip();
+    let pairs: String = missing.map(|name| format!("{from}/{name}\0{to}/{name}\0")).collect();
     Fix::OnNode {
         text: format!("link the CNI plugins of {from} into {to}"),
-        batches: vec![Batch::new(Tool::Link, pairs)],
-        undo: vec![Batch::new(Tool::Delete, links)],
+        batches: vec![Batch::new(Tool::Link, pairs.clone())],
+        undo: vec![Batch::new(Tool::Unlink, pairs)],
     }
 }
 

@@ -36,6 +36,18 @@ pub enum Fix {
     Restart(Agent),
 }
 
+impl Fix {
+    /// Lower ones come first. An agent can need the repairs of its node, and a new setting restarts it anyway.
+    pub fn rank(&self) -> u8 {
+        match self {
+            Self::OnNode { .. } => 0,
+            Self::Set(_, Setting::InternalAddress) => 1,
+            Self::Set(..) => 2,
+            Self::Restart(_) => 3,
+        }
+    }
+}
+
 /// A setting of Calico.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Setting {

@@ -62,6 +62,8 @@ pub enum Tool {
     Rename,
     /// `ln -s` of pairs of paths, each followed by a zero byte. It creates the folder of the link.
     Link,
+    /// The inverse of [`Self::Link`], with the same input. Whatever has replaced a link stays.
+    Unlink,
     /// Writes a file. The first line is its path, the rest its content.
     Write,
     /// Waits until the container runtime has loaded a CNI configuration. The first line is the folder, the second a text that

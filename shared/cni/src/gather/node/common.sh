@@ -1,15 +1,4 @@
-# Begins all scripts of cni-purge and evacuate.
-PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin:/var/lib/rancher/rke2/bin
-PATH=$PATH:/var/lib/rancher/k3s/data/current/bin:/var/lib/rancher/k3s/data/current/bin/aux
-
-newline='
-'
-
-# section KIND NAME TEXT. If a name has a line break, somebody wants to forge other sections.
-section() {
-	case $2 in *"$newline"*) return ;; esac
-	printf '%s %s %s\n%s\n' "$1" "${#3}" "$2" "$3"
-}
+# Follows the prelude in all scripts of cni-purge and evacuate.
 
 # saver iptables nft: the program that prints all rules of a back end. Where only one is installed, its name is shorter.
 saver() {

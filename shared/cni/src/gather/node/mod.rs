@@ -7,12 +7,12 @@ use std::time::{Duration, Instant};
 
 use upkeep::ssh::{Host, Script};
 
-pub use self::parse::{cri::decode as cri_answer, write_rules};
+pub use self::parse::{cri::decode as cri_answer, local, write_rules};
 use crate::facts::Machine;
 
 /// Prints the state of the network, the container runtime and the files of a node. It changes nothing.
 const GATHER: Script = Script::new(TEXT);
-const TEXT: &str = concat!(include_str!("common.sh"), include_str!("gather.sh"));
+const TEXT: &str = concat!(upkeep::prelude!(), include_str!("common.sh"), include_str!("gather.sh"));
 
 /// The compressed output of a node, and when it arrived.
 pub struct Seen {
@@ -46,6 +46,7 @@ pub async fn read(host: &Host, patterns: &[String], limit: Duration) -> Machine 
 pub async fn read_with_output(host: &Host, patterns: &[String], limit: Duration) -> (Machine, Vec<u8>) {
     const FOR_REMOVAL: Script = Script::new(concat!(
         "for_removal=yes\n",
+        upkeep::prelude!(),
         include_str!("common.sh"),
         include_str!("gather.sh")
     ));

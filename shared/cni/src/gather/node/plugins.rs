@@ -9,7 +9,11 @@ use crate::facts::PluginVersion;
 
 /// Runs CNI plugins with `CNI_COMMAND=VERSION`. It changes nothing.
 const PLUGINS: Script = Script::new(TEXT);
-const TEXT: &str = concat!(include_str!("common.sh"), include_str!("plugins.sh"));
+const TEXT: &str = concat!(
+    upkeep::prelude!(),
+    include_str!("common.sh"),
+    include_str!("plugins.sh")
+);
 
 /// The machines of ELF files, their names in Kubernetes, and the beginnings of `uname -m` of kernels that run them.
 const MACHINES: [(&str, &str, &[&str]); 7] = [
