@@ -9,12 +9,12 @@ PACKAGES := $(addprefix -p kubectl-,$(PLUGINS))
 PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 
 # With the real commit in `--version`, each commit would compile all plugins again. `make dist` checks the real one.
-demo demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint examples finalizers: export UPKEEP_COMMIT ?= 000000000000
+demo demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
 export PROPTEST_RNG_SEED ?= 1
 export CARGO
 
 .DEFAULT_GOAL := help
-.PHONY: help cargo demo demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench gate testbed install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help cargo demo demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -41,10 +41,10 @@ test-all: ## Run all tests: also the long ones, 100,000 random cases and kubeadm
 	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--
 	@$(MAKE) --no-print-directory test-kubeadm
 
-# One at a time, because a cluster needs the whole machine.
+# Two at a time: a cluster mostly waits, but needs about one core.
 test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as root)
 	@tests/testbed/build.sh kubeadm
-	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(TEST)
+	@UPKEEP_ALONE=1 RUST_TEST_THREADS=$${RUST_TEST_THREADS:-2} tests/run.sh --tests -- --ignored $(TEST)
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack
@@ -72,6 +72,11 @@ bench: testbed build ## Compare the speed with kubectl drain, kubectl get and et
 timed: testbed
 	@UPKEEP_TIMED=1 $(CARGO) test --locked --quiet --workspace --test '*' -- --test-threads=1 --nocapture --format=pretty $$(cat tests/timed.txt)
 
+# Chosen parsers, for another time: make fuzz FUZZ="ip plans" FUZZ_SECONDS=60
+FUZZ_SECONDS ?= 600
+fuzz: cargo ## Fuzz the parsers with cargo-fuzz, ten minutes each
+	@tests/fuzz/run.sh "$(FUZZ_SECONDS)" $(FUZZ)
+
 # To repeat a run, use its seed: make gate GATE="--seed 7 etcd-3.5.21"
 gate: ## Compare etcd-status what-if with the answers of six etcd releases (10 minutes)
 	@tests/testbed/build.sh gate
@@ -82,6 +87,12 @@ testbed: cargo ## Build the servers for the tests, once
 
 cargo:
 	@command -v $(CARGO) >/dev/null || { echo "error: cargo was not found; install Rust: https://rustup.rs" >&2; exit 1; }
+
+krew-install: cargo ## Build the plugins for this machine, and install them with Krew
+	@kubectl krew version >/dev/null 2>&1 || { echo "error: 'kubectl krew' does not run" >&2; \
+	echo "  hint: install Krew (https://krew.sigs.k8s.io), or run 'make install'" >&2; exit 1; }
+	@$(MAKE) --no-print-directory build
+	@$(CARGO) run --locked --quiet -p release -- install "$${CARGO_TARGET_DIR:-target}/release"
 
 install: build ## Install programs, completion and manual pages in PREFIX (~/.local)
 	@PREFIX="$(DESTDIR)$(PREFIX)" release/install.sh $(PROGRAMS)
@@ -112,7 +123,7 @@ examples: testbed ## Record the examples in the docs again
 	@UPKEEP_RECORD=1 $(CARGO) test --locked --workspace --test docs examples
 
 finalizers: ## Write docs/finalizers.md from the data in plugins/finalize/knowledge
-	@UPKEEP_RECORD=1 $(CARGO) test --locked --quiet -p kubectl-finalize --bins docs_finalizers_md
+	@UPKEEP_RECORD=1 $(CARGO) test --locked --quiet -p kubectl-finalize --lib docs_finalizers_md
 
 clean: ## Delete all build results, including the servers
 	$(CARGO) clean

@@ -3,12 +3,18 @@
 
 #[path = "docs/examples.rs"]
 mod examples;
+#[path = "docs/flags.rs"]
+mod flags;
 #[path = "docs/ids.rs"]
 mod ids;
+#[path = "docs/incidents.rs"]
+mod incidents;
 #[path = "docs/languages.rs"]
 mod languages;
 #[path = "docs/links.rs"]
 mod links;
+#[path = "docs/picture.rs"]
+mod picture;
 #[path = "docs/scenes.rs"]
 mod scenes;
 #[path = "docs/transcript.rs"]

@@ -7,6 +7,8 @@ mod archives;
 mod index;
 #[path = "krew/installed.rs"]
 mod installed;
+#[path = "krew/local.rs"]
+mod local;
 #[path = "krew/made.rs"]
 mod made;
 #[path = "krew/manifests.rs"]

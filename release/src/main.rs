@@ -52,6 +52,11 @@ enum Step {
         #[arg(long)]
         bot: bool,
     },
+    /// Install the plugins on this machine, with Krew
+    Install {
+        /// The folder with the built programs
+        programs: PathBuf,
+    },
     /// Set a new version in Cargo.toml, Cargo.lock and CHANGELOG.md
     Bump {
         /// The version, such as 1.2.3
@@ -101,6 +106,7 @@ fn work(step: Step) -> Result<()> {
             }
             Ok(())
         }
+        Step::Install { programs } => release::krew::install(&workspace, &programs, &say),
         Step::Bump { version } => bump::bump(&workspace, &version, &bump::today()?),
     }
 }

@@ -1,7 +1,7 @@
 //! The real Cilium, from its chart: the move from Calico, and its own removal.
 #![allow(clippy::print_stderr)]
 
-use testsupport::{DEFAULT_TIMEOUT, Host, Live, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Host, Live, incident, wait_for};
 
 use crate::{
     small::{Site, hint, sh},
@@ -122,7 +122,9 @@ fn three_nodes_move_while_clients_call_a_service() {
         .says("default.unused")
         .says("--yes");
 
-    let ran = site.run(&format!("{REPLACE} -o json")).expect(0);
+    let ran = site
+        .run(&incident("cni-purge calico --replace-with=cilium", &["--yes -o json"]).join(" "))
+        .expect(0);
     assert_eq!(ran.json()["nodes"], serde_json::json!(["w1", "w2", "cp1"]));
     let requests = site
         .cluster

@@ -1,7 +1,7 @@
 //! `doctor --fix`, from a broken cluster to a healthy one.
 
 use serde_json::json;
-use testsupport::{Cluster, DEFAULT_TIMEOUT, Options, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, Options, incident, wait_for};
 
 use crate::{
     installed::with_calico,
@@ -107,7 +107,9 @@ fn the_settings_and_the_token_of_calico_are_repaired() {
     site.run("doctor --fix --yes --only=C04").expect(0).says("C04 fixed");
     cluster.wait_rollout("daemonset/calico-node");
     cluster.run_dns();
-    site.run("doctor --probe").expect(0).says("no problem found");
+    site.run(&incident("cni-purge doctor --probe", &[]).join(" "))
+        .expect(0)
+        .says("no problem found");
 
     sh(&cluster.host(1), EXPIRE);
     site.run("doctor --only=C05").expect(1).says("it expired").says("--fix");
@@ -121,7 +123,9 @@ fn the_settings_and_the_token_of_calico_are_repaired() {
     site.run("doctor --fix --yes --via=pod")
         .expect(1)
         .says("connect by SSH");
-    site.run("doctor --fix --yes --probe").expect(0).says("C03 fixed");
+    site.run(&incident("cni-purge doctor --fix", &["--yes --probe"]).join(" "))
+        .expect(0)
+        .says("C03 fixed");
     assert!(!sh(&cluster.worker(), "iptables-legacy-save").contains("cali"));
 }
 

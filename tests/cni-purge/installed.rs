@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use testsupport::{
-    CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, TestHost, condition, wait_for,
+    CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, TestHost, condition, incident, wait_for,
 };
 
 use crate::{
@@ -225,9 +225,18 @@ fn with_two_cnis_pods_move_and_budgets_hold() {
         bed.cluster.create(json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "new", "namespace": "default"},
             "spec": {"nodeName": "cp1", "containers": [{"name": "app", "image": "pause", "imagePullPolicy": "Never"}]}}));
         bed.wait_pods(1, "10.99.");
+        run(bed.cluster, &bed.login, &incident("cni-purge doctor", &[]))
+            .expect(1)
+            .says("the runtime uses 10-calico.conflist and ignores 20-next.conflist");
 
         let ran = std::thread::scope(|scope| {
-            let removal = scope.spawn(|| bed.purge(&["--yes", "-o", "json"]));
+            let removal = scope.spawn(|| {
+                run(
+                    bed.cluster,
+                    &bed.login,
+                    &incident("cni-purge calico", &["--yes", "-o", "json"]),
+                )
+            });
             wait_for("the removal", DEFAULT_TIMEOUT, || {
                 let mut web = bed.cluster.list("v1/Pod", "default", "app=web");
                 web.retain(|pod| {

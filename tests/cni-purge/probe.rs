@@ -125,9 +125,9 @@ pub fn services_and_dns(site: &Site) {
         &worker,
         "pkill -STOP kube-proxy; iptables-save -t nat >/run/rules; iptables -t nat -F KUBE-SERVICES",
     );
-    site.run(line)
-        .expect(1)
-        .says("node w1: kube-proxy has no rule for the Service 10.96.0.1:443");
+    let ran = site.run(line).expect(1);
+    ran.says("node w1: kube-proxy has no rule for the Service 10.96.0.1:443");
+    assert_ne!(site.admin(&hint(&ran, "kubectl logs")), "");
     sh(
         &worker,
         "ip link add kube-ipvs0 type bridge; ip addr add 10.96.0.1/32 dev kube-ipvs0",
@@ -140,8 +140,11 @@ pub fn services_and_dns(site: &Site) {
         "ip link del kube-ipvs0; iptables-restore </run/rules; pkill -CONT kube-proxy",
     );
     site.admin("kubectl -n kube-system delete deployment/coredns --cascade=foreground");
-    site.run(line)
-        .expect(1)
-        .says("DNS does not answer: none of its pods is Ready");
+    let ran = site.run(line).expect(1);
+    ran.says("DNS does not answer: none of its pods is Ready");
+    site.cluster
+        .shell(&hint(&ran, "kubectl describe pods"))
+        .expect(0)
+        .says("No resources found in kube-system");
     assert_eq!(site.temporary_objects(), "");
 }

@@ -1,7 +1,7 @@
 //! `--rescue`: Calico was deleted while pods were running, so that none of them can stop.
 
 use serde_json::Value;
-use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, TestHost, wait_for};
+use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, TestHost, incident, wait_for};
 
 use crate::{
     faults::{HOLD, fail, faults, release},
@@ -114,7 +114,7 @@ fn pods_that_cannot_stop_after_calico_was_deleted() {
     // It finishes what it has begun.
     third.exec(&["flock", "/run/kubectl-upkeep.lock", "true"]).expect(0);
 
-    let rescue = || run(&cluster, &login, &["calico", "--rescue", "--yes"]);
+    let rescue = || run(&cluster, &login, &incident("cni-purge calico --rescue", &["--yes"]));
     let seen = rescue().expect(0);
     for text in [
         "node/cp3 cleaned",

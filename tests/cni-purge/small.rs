@@ -66,7 +66,8 @@ pub fn sh(host: &Host<'_>, command: &str) -> String {
 /// The printed command that begins with these words.
 pub fn hint(ran: &Ran, start: &str) -> String {
     let text = ran.text();
-    text.split_once(&format!("'{start}"))
-        .map(|(_, rest)| format!("{start}{}", rest.split('\'').next().unwrap()))
-        .expect(&text)
+    let found = text
+        .split_once(&format!("'{start}"))
+        .or(text.split_once(&format!("hint: {start}")));
+    format!("{start}{}", found.expect(&text).1.split(['\'', '\n']).next().unwrap())
 }

@@ -21,6 +21,30 @@ fn the_example_of_etcd_status_is_real() {
     check("docs/etcd-status.md", &scenes::etcd_without_a_member().cluster);
 }
 
+#[test]
+fn the_picture_is_real() {
+    let cluster = scenes::three_nodes();
+    let picture = crate::picture::take(
+        &cluster,
+        &path(&cluster),
+        &[("kubectl evacuate node-2", 3), ("kubectl evacuate node-2 --surge", 0)],
+    );
+    if std::env::var_os("UPKEEP_RECORD").is_some() {
+        fs::write(root().join("docs/evacuate.svg"), &picture).unwrap();
+    }
+    for text in [
+        "refused to evacuate node-2",
+        "re-run with --surge",
+        "scaled to 2",
+        "drained in",
+    ] {
+        assert!(
+            picture.contains(text) && read("docs/evacuate.svg").contains(text),
+            "{text}: {picture}"
+        );
+    }
+}
+
 #[track_caller]
 fn check(document: &str, cluster: &Cluster) {
     let text = read(document);

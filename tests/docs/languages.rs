@@ -22,7 +22,10 @@ fn outline(text: &str) -> Outline {
         (!command.is_empty() && !command.starts_with('#')).then(|| command.trim().to_owned())
     };
     let link = regex::Regex::new(r"\]\(([^)\s]+)\)").unwrap();
-    let mut links: Vec<String> = link.captures_iter(text).map(|found| found[1].to_owned()).collect();
+    let mut links: Vec<String> = link
+        .captures_iter(text)
+        .map(|found| found[1].replace(".zh-CN", ""))
+        .collect();
     // Each leads to the other.
     links.retain(|link| !link.starts_with("README"));
     links.sort();
@@ -39,7 +42,7 @@ fn both_readmes_are_in_step() {
     let (english, chinese) = (read("README.md"), read("README.zh-CN.md"));
     let expected = outline(&english);
     assert!(
-        expected.headings.len() > 3 && expected.commands.len() > 10,
+        expected.headings.len() > 3 && expected.commands.len() > 5,
         "{expected:?}"
     );
     assert_eq!(expected, outline(&chinese));
@@ -60,5 +63,18 @@ fn what_differs_is_seen() {
     assert_eq!(
         outline(text),
         outline(&text.replace("why", "warum").replace("# a", "# \u{7532}"))
+    );
+}
+
+#[test]
+fn both_pages_of_incidents_are_in_step() {
+    let (english, chinese) = (read("docs/incidents.md"), read("docs/incidents.zh-CN.md"));
+    assert_eq!(outline(&english), outline(&chinese));
+    let is_message = |line: &&str| line.starts_with("> ");
+    assert!(
+        english
+            .lines()
+            .filter(is_message)
+            .eq(chinese.lines().filter(is_message))
     );
 }

@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Ran, killed_at_each_step, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Ran, incident, killed_at_each_step, wait_for};
 
 use crate::{
     kit::*,
@@ -83,9 +83,16 @@ fn with_only_a_kubeconfig(seat: &Seat<'_>) {
         ))
     };
     wait_for("the restarted kubelets", DEFAULT_TIMEOUT, || {
-        (plugin("").stdout.matches("Healthy").count() == 3).then_some(())
+        (plugin(&incident("etcd-status", &[]).join(" "))
+            .stdout
+            .matches("Healthy")
+            .count()
+            == 3)
+            .then_some(())
     });
-    plugin("move-leader cp2 --yes").expect(0).says("cp2 is the leader");
+    plugin(&incident("etcd-status move-leader MEMBER", &["cp2", "--yes"]).join(" "))
+        .expect(0)
+        .says("cp2 is the leader");
     plugin("usage").expect(0).says("clusterroles");
     plugin("add cp4 https://10.77.0.14:2379 --yes").expect(3);
     let add = || {
@@ -123,17 +130,19 @@ fn with_only_a_kubeconfig(seat: &Seat<'_>) {
     wait_for("free space", DEFAULT_TIMEOUT, || {
         (plugin("defrag --dry-run=client").stdout.matches("defragmented").count() >= 2).then_some(())
     });
-    plugin("defrag --yes")
+    plugin(&incident("etcd-status defrag", &["--yes"]).join(" "))
         .expect(0)
         .says("member/cp1 defragmented")
         .says("member/cp2 defragmented");
 }
 
 fn a_member_is_removed_and_added(seat: &Seat<'_>) {
-    by_ssh(seat, &["remove", "cp2", "--confirm=cp2"])
+    by_ssh(seat, &incident("etcd-status remove MEMBER", &["cp2", "--confirm=cp2"]))
         .expect(0)
         .says("etcd: AT RISK 2/2");
-    by_ssh(seat, &["add", "cp2", "--yes"]).expect(0).says("etcd: OK 3/3");
+    by_ssh(seat, &incident("etcd-status add NODE", &["cp2", "--yes"]))
+        .expect(0)
+        .says("etcd: OK 3/3");
 }
 
 fn certificates_are_copied_or_expire(seat: &Seat<'_>) {
@@ -147,7 +156,7 @@ fn certificates_are_copied_or_expire(seat: &Seat<'_>) {
         "sed 's/^clusterName:/certificateValidityPeriod: 1s\\n&/' /root/kubeadm.yaml >/root/short.yaml",
     );
     seat.shell(1, "kubeadm certs renew etcd-healthcheck-client --config /root/short.yaml && kubeadm certs renew etcd-server --config /root/short.yaml");
-    let lines = with_kills(seat, &["recover", "--yes"], "etcd: ");
+    let lines = with_kills(seat, &incident("etcd-status recover", &["--yes"]), "etcd: ");
     assert_eq!(lines.iter().filter(|line| line.ends_with(" issued")).count(), 4);
 }
 
@@ -155,7 +164,11 @@ fn a_dead_member_is_replaced(seat: &Seat<'_>) {
     damage(seat, 3);
     seat.look_until("at risk", &seat.by_name(), verdict("AT RISK"));
     assert_eq!(
-        with_kills(seat, &["replace", "cp3", "cp3", "--yes"], "etcd: ")[0],
+        with_kills(
+            seat,
+            &incident("etcd-status replace OLD NEW", &["cp3", "cp3", "--yes"]),
+            "etcd: "
+        )[0],
         "member/cp3 removed"
     );
     assert_eq!(seat.shell(3, "cat /var/lib/etcd/member-before-*/snap/db"), "damaged\n");
@@ -174,7 +187,7 @@ fn manifests_are_moved_aside(seat: &Seat<'_>) {
         if count == 2 {
             seat.shell(2, "systemctl stop kubelet");
         }
-        let lines = with_kills(seat, &["recover", "--yes"], "etcd: ");
+        let lines = with_kills(seat, &incident("etcd-status recover", &["--yes"]), "etcd: ");
         assert_eq!(
             lines
                 .iter()
@@ -229,7 +242,7 @@ fn two_machines_are_lost(seat: &Seat<'_>) {
     seat.cluster.host(2).power_off();
     seat.cluster.host(3).power_off();
     seat.shell(1, "pkill -KILL -x etcd");
-    let ranked = by_ssh(seat, &["recover"]).expect(3);
+    let ranked = by_ssh(seat, &incident("etcd-status recover", &[])).expect(3);
     ranked
         .says("survivor 1: cp1")
         .says("--powered-off=cp2 --powered-off=cp3");

@@ -1,7 +1,7 @@
 //! `--velero` with the real server.
 
 use serde_json::json;
-use testsupport::{Cluster, Hosts, Options, Shape, Velero};
+use testsupport::{Cluster, Hosts, Options, Shape, Velero, incident};
 
 use crate::kit::{command_with, evacuate, run};
 
@@ -55,7 +55,12 @@ fn only_a_completed_backup_lets_pods_leave() {
         "operator",
         &["velero-backup", "evacuate-look", "evacuate-empty", "evacuate-lock"],
     );
-    let ran = run(command_with(cluster, &user, &[&node, "--velero"])).expect(0);
+    let ran = run(command_with(
+        cluster,
+        &user,
+        &incident("evacuate NODE --velero", &[&node]),
+    ))
+    .expect(0);
     ran.says("completed").says("drained");
     assert!(
         backups()

@@ -1,7 +1,7 @@
 //! Finalizers without a controller, and controllers that do not run.
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, incident, wait_for};
 
 use crate::{
     kit::{event, finalize, found, kubectl},
@@ -206,4 +206,30 @@ fn s35_a_dependent_outside_of_the_namespace() {
     ");
     scene.mended(&["--force-up-to=strip"]);
     assert!(cluster.get("storage.k8s.io/v1/StorageClass", "", "s35").is_none());
+}
+
+#[test]
+fn an_ingress_whose_controller_was_uninstalled() {
+    let scene = Scene::new("balanced");
+    let metadata = json!({"name": "web", "finalizers": ["ingress.k8s.aws/resources"]});
+    let spec = json!({"defaultBackend": {"service": {"name": "a", "port": {"number": 80}}}});
+    scene.create(json!({"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": spec}));
+    kubectl(
+        scene.cluster,
+        &["delete", "ingress/web", "-n", "balanced", "--wait=false"],
+    );
+    let command = incident(
+        "finalize ingress NAME -n NAMESPACE",
+        &["web", "balanced", "--force-up-to=strip"],
+    );
+    finalize(scene.cluster, &command)
+        .expect(0)
+        .says("ingress.k8s.aws/resources")
+        .says("saved in");
+    assert!(
+        scene
+            .cluster
+            .get("networking.k8s.io/v1/Ingress", "balanced", "web")
+            .is_none()
+    );
 }

@@ -6,7 +6,7 @@ use std::{
 };
 
 use serde_json::{Value, json};
-use testsupport::{Cluster, DEFAULT_TIMEOUT, Node, Options, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, Node, Options, incident, wait_for};
 
 use crate::{
     digest,
@@ -161,7 +161,7 @@ impl Scene {
     /// `kubectl finalize ns NAME ARGS`.
     #[track_caller]
     pub fn finalize(&self, args: &[&str]) -> Ran {
-        let all: Vec<&str> = ["ns", self.name.as_str()].iter().chain(args).copied().collect();
+        let all: Vec<&str> = incident("finalize ns NAME", &[&[self.name.as_str()], args].concat());
         crate::kit::finalize(self.cluster, &all)
     }
 }

@@ -42,10 +42,15 @@ impl Place {
 
     /// The same on what Krew is told to be another platform.
     pub fn kubectl_on(&self, args: &[&str], platform: &[(&str, &str)]) -> Ran {
+        self.run(&self.home.path().join("bin/kubectl"), args, platform)
+    }
+
+    /// Any program, with more variables.
+    pub fn run(&self, program: &Path, args: &[&str], variables: &[(&str, &str)]) -> Ran {
         let mut path = vec![self.linked(), self.home.path().join("bin")];
         // git is among them.
         path.extend(std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()));
-        let mut command = Command::new(self.home.path().join("bin/kubectl"));
+        let mut command = Command::new(program);
         command
             .env_clear()
             .env("HOME", self.home.path())
@@ -54,7 +59,7 @@ impl Place {
             .env("KREW_DEFAULT_INDEX_URI", self.index.address())
             .env("KREW_NO_UPGRADE_CHECK", "1")
             .env("KUBECONFIG", "/nonexistent")
-            .envs(platform.iter().copied())
+            .envs(variables.iter().copied())
             .args(args);
         Ran::to_the_end(command, Duration::from_secs(120))
     }

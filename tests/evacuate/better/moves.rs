@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::json;
-use testsupport::{Cluster, Live, Shape, wait_for};
+use testsupport::{Cluster, Live, Shape, incident, wait_for};
 
 use crate::{
     kit::{command, evacuate},
@@ -96,7 +96,7 @@ fn b10_a_pod_that_tolerates_the_cordon_comes_back_and_is_reported_once() {
     ns.replicaset("agent", 3, &Shape::new().tolerates_all().stops_in("5s"));
     let before = ns.wait_pods_ready(3);
     let mark = cluster.audit().mark();
-    let ran = evacuate(cluster, &[&a]).expect(0);
+    let ran = evacuate(cluster, &incident("evacuate NODE", &[&a])).expect(0);
     let sent = evictions(&ns, mark);
     let expected: BTreeMap<String, Vec<u16>> = before
         .iter()

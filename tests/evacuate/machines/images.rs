@@ -6,7 +6,7 @@ use std::{
 };
 
 use serde_json::json;
-use testsupport::{Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Live, Options, Ran, incident, wait_for};
 
 use super::Site;
 use crate::kit::{command, run};
@@ -112,7 +112,7 @@ pub fn on_kubeadm(site: &Site) {
         "ctr -n k8s.io images label example.test/pinned:1 io.cri-containerd.pinned=pinned",
     );
     wait_listed(|| site.run("w1 --prune-images --dry-run=client"), 1);
-    site.run("w1 --prune-images --yes")
+    site.run(&incident("evacuate NODE --prune-images", &["w1", "--yes"]).join(" "))
         .expect(0)
         .says("1 pinned")
         .says("pruned: 1 image of");

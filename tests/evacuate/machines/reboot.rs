@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use testsupport::{Host, Live};
+use testsupport::{Host, Live, incident};
 
 use super::{Site, follow_hint, sh};
 
@@ -108,12 +108,15 @@ fn a_node_that_would_not_return_stops_the_run() {
         (boots(&worker), site.node("w1")["spec"]["unschedulable"].as_bool()),
         (3, Some(true))
     );
-    site.with_kills("w1 --shutdown --yes", "node/w1 shut down");
+    site.with_kills(
+        &incident("evacuate NODE --shutdown", &["w1", "--yes"]).join(" "),
+        "node/w1 shut down",
+    );
     assert!(!worker.is_on());
     site.run("w1 --reset --yes").expect(1).says("re-run with --powered-off");
     let mut delete = site.cluster.command(env!("CARGO_BIN_EXE_kubectl-evacuate"));
     delete
-        .args(["w1", "--powered-off", "--delete", "--yes"])
+        .args(incident("evacuate NODE --powered-off --delete", &["w1", "--yes"]))
         .env("KUBECONFIG", &site.kubeconfig)
         .env("XDG_STATE_HOME", site.state.path());
     Live::start(delete).finish().expect(0).says("node \"w1\" deleted");

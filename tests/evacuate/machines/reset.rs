@@ -1,12 +1,21 @@
 //! `--reset` and `--rejoin`.
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, Host, Live, condition, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Host, Live, condition, incident, wait_for};
 
 use super::{Site, follow_hint, sh};
 
 /// The hosts have no configuration of their kernel.
 pub const REJOIN: &str = "--rejoin --yes --ignore-preflight-errors=SystemVerification";
+
+fn rejoin_deleted(node: &str, address: &str) -> String {
+    let host = format!("--ssh-host={node}={address}");
+    incident(
+        "evacuate NODE --rejoin --ssh-host=NODE=ADDRESS",
+        &[node, &host, REJOIN.trim_start_matches("--rejoin ")],
+    )
+    .join(" ")
+}
 
 const FOREIGN: &str = "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -N KUBE-MINE
 iptables -t nat -A POSTROUTING -s 172.17.0.0/16 -j MASQUERADE; iptables -A INPUT -s 192.0.2.7 -j DROP
@@ -47,7 +56,10 @@ fn a_worker_leaves_and_joins_again() {
                 .iter()
                 .any(|part| line.contains(part))
     };
-    site.with_kills("w1 --reset --yes", "node \"w1\" deleted");
+    site.with_kills(
+        &incident("evacuate NODE --reset", &["w1", "--yes"]).join(" "),
+        "node \"w1\" deleted",
+    );
     assert_eq!(
         sh(&worker, STATE).lines().collect::<Vec<&str>>(),
         before.lines().filter(is_foreign).collect::<Vec<&str>>()
@@ -148,7 +160,7 @@ fn deleted_without_a_reset(site: &Site, worker: &Host<'_>) {
         "ip link add cni0 type bridge || :; ip addr flush cni0; ip addr add 10.244.9.1/24 dev cni0",
     );
     site.refuses("w2 --rejoin --ssh-host=w2=10.77.0.21", "a machine with the name w1");
-    let rejoin = format!("w1 {REJOIN} --ssh-host=w1=10.77.0.21");
+    let rejoin = rejoin_deleted("w1", "10.77.0.21");
     sh(
         worker,
         "cd /etc/kubernetes/pki; mv ca.crt /root; cp /var/lib/kubelet/pki/kubelet.crt ca.crt",
@@ -219,7 +231,7 @@ fn control_plane_nodes_leave_and_join_again() {
     assert!(site.node("cp1")["spec"]["taints"].to_string().contains("control-plane"));
 
     site.kubectl("delete node/cp3");
-    site.run(&format!("cp3 {REJOIN} --ssh-host=cp3=10.77.0.13"))
+    site.run(&rejoin_deleted("cp3", "10.77.0.13"))
         .expect(0)
         .says("etcd still has the member cp3")
         .says("member/cp3 removed");
@@ -237,7 +249,7 @@ fn control_plane_nodes_leave_and_join_again() {
         .says("member/cp3 removed");
     assert!(site.node("cp3").is_null() && !members(&site).contains("cp3"));
 
-    site.run("cp2 --reboot --yes")
+    site.run(&incident("evacuate NODE --reboot", &["cp2", "--yes"]).join(" "))
         .expect(0)
         .says("no quorum until this node returns");
     site.assert_serves("cp2");

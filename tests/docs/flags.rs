@@ -1,0 +1,164 @@
+//! The command lines of the four programs, compared with each other and with `docs/flags.md`.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    process::Command,
+    time::Duration,
+};
+
+use regex::Regex;
+use testsupport::Ran;
+
+use crate::read;
+
+const PLUGINS: [&str; 4] = ["cni-purge", "etcd-status", "evacuate", "finalize"];
+const CLUSTER: &str = "Cluster options";
+/// The sections whose flags have the same text everywhere.
+const IDENTICAL: [&str; 2] = ["SSH options", CLUSTER];
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Flag {
+    name: String,
+    short: String,
+    /// ` <FILE>`, `[=<BOOL>]`.
+    value: String,
+    section: String,
+    text: String,
+}
+
+/// Runs `kubectl PLUGIN ...` without a cluster and without `ssh`.
+fn offline(line: &str) -> Ran {
+    let words: Vec<&str> = line.split_whitespace().take_while(|word| *word != "#").collect();
+    let (here, home) = (std::env::current_exe().unwrap(), tempfile::tempdir().unwrap());
+    let program = format!("kubectl-{}", words[1].replace('-', "_"));
+    let mut command = Command::new(here.ancestors().nth(2).unwrap().join(program));
+    command
+        .env_clear()
+        .env("HOME", home.path())
+        .env("PATH", home.path())
+        .current_dir(&home);
+    command.args(&words[2..]).arg("--kubeconfig=missing");
+    Ran::to_the_end(command, Duration::from_secs(60))
+}
+
+/// The command gets past all checks of its usage.
+#[track_caller]
+pub fn assert_valid(line: &str) {
+    let ran = offline(line);
+    assert!(matches!(ran.code, Some(0 | 1)), "{line}\n{}", ran.text());
+}
+
+fn flags(plugin: &str) -> Vec<Flag> {
+    let head = Regex::new(r"^  (-\w,|   ) (--[a-z-]+)(.*)").unwrap();
+    let alias = Regex::new(r"\[alias(?:es)?: (--[a-z-]+)\]").unwrap();
+    let help = offline(&format!("kubectl {plugin} --help")).expect(0).stdout;
+    let (mut flags, mut section) = (Vec::<Flag>::new(), "");
+    for line in help.lines().take_while(|line| *line != "Examples:") {
+        if let Some((_, parts)) = head.captures(line).map(|found| found.extract()) {
+            let [short, name, value] = parts.map(|part| part.trim_end().to_owned());
+            flags.push(Flag {
+                name,
+                short,
+                value,
+                section: section.to_owned(),
+                text: String::new(),
+            });
+        } else if let Some(found) = alias.captures(line) {
+            flags.push(Flag {
+                name: found[1].to_owned(),
+                ..flags.last().unwrap().clone()
+            });
+        } else if line.starts_with(char::is_alphabetic) {
+            section = line.trim_end_matches(':');
+        } else if let Some(flag) = flags.last_mut() {
+            flag.text += line.trim();
+        }
+    }
+    flags
+}
+
+#[test]
+fn a_flag_is_the_same_in_each_plugin() {
+    let mut by_name: BTreeMap<String, Vec<(&str, Flag)>> = BTreeMap::new();
+    for plugin in PLUGINS {
+        for flag in flags(plugin) {
+            by_name.entry(flag.name.clone()).or_default().push((plugin, flag));
+        }
+    }
+    let (mut letters, mut rows) = (BTreeSet::<&str>::new(), Vec::<String>::new());
+    for (name, all) in &by_name {
+        let first = &all[0].1;
+        let is_identical = IDENTICAL.contains(&first.section.as_str());
+        assert!(
+            first.short.is_empty() || letters.insert(&first.short),
+            "{first:?}: its letter is taken"
+        );
+        assert!(
+            first.section != CLUSTER || all.len() == PLUGINS.len(),
+            "a plugin lacks {name}"
+        );
+        for (plugin, flag) in all {
+            assert_eq!(flag.short, first.short, "{plugin} {name}");
+            match name.as_str() {
+                "--help" | "--version" | "--powered-off" => {}
+                "--output" => assert!(flag.value.contains("json|yaml"), "{plugin}"),
+                _ if flag.value.is_empty() => panic!("{plugin} does not take {name}=false"),
+                _ if is_identical => assert_eq!(flag, first, "{plugin}"),
+                _ => assert_eq!(flag.value, first.value, "{plugin} {name}"),
+            }
+        }
+        let plugins: Vec<&str> = all.iter().map(|(plugin, _)| *plugin).collect();
+        if plugins.len() > 1 && !is_identical {
+            let plugins = if plugins == PLUGINS {
+                "all".to_owned()
+            } else {
+                plugins.join(", ")
+            };
+            rows.push(format!("| `{name}` | {plugins}"));
+        }
+    }
+    let page = read("docs/flags.md");
+    let documented = page
+        .lines()
+        .filter(|line| line.starts_with("| `"))
+        .map(|line| line.rsplit_once(" | ").unwrap().0);
+    assert_eq!(
+        documented.collect::<Vec<&str>>(),
+        rows,
+        "docs/flags.md gives each shared flag its one meaning"
+    );
+}
+
+#[test]
+fn the_flags_of_kubectl_come_last() {
+    for plugin in PLUGINS {
+        assert_eq!(flags(plugin).last().unwrap().section, CLUSTER, "{plugin}");
+        let summary = offline(&format!("kubectl {plugin} -h")).stdout;
+        assert!(
+            summary.lines().last().unwrap().starts_with("Cluster flags"),
+            "{summary}"
+        );
+    }
+}
+
+#[test]
+fn the_short_help_fits_a_screen_and_names_only_what_exists() {
+    let named = Regex::new(r"(?:(-\w,) )?(--[a-z-]+)").unwrap();
+    for plugin in PLUGINS {
+        let (summary, flags) = (offline(&format!("kubectl {plugin} -h")).expect(0).stdout, flags(plugin));
+        assert!(
+            summary.lines().count() <= 28 && summary.lines().all(|line| line.len() <= 80),
+            "{summary}"
+        );
+        for found in named.captures_iter(&summary) {
+            let flag = flags.iter().find(|flag| flag.name == found[2]).expect(&found[0]);
+            assert!(
+                found.get(1).is_none_or(|short| short.as_str() == flag.short),
+                "{flag:?}"
+            );
+        }
+        let examples: Vec<&str> = summary.lines().filter(|line| line.starts_with("  kubectl ")).collect();
+        assert!(examples.len() >= 5, "{summary}");
+        examples.into_iter().for_each(assert_valid);
+    }
+}

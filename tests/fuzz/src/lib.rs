@@ -1,0 +1,89 @@
+//! What must hold for any input of the parsers. `make fuzz` searches for inputs, and `make test` repeats those in `inputs/`.
+#![allow(clippy::unwrap_used)]
+
+mod hosts;
+
+use std::time::Duration;
+
+use kubectl_finalize::rewrite_plan;
+use rustls::pki_types::UnixTime;
+use upkeep::tls::{self, Shown, Trust};
+use upkeep_etcd::metrics::Metrics;
+
+const CA: &[u8] = include_bytes!("../inputs/certificates/ca.der");
+const SERVER: &[u8] = include_bytes!("../inputs/certificates/server.der");
+/// In 2030, when both are valid.
+const NOW: Duration = Duration::from_secs(1_900_000_000);
+
+/// The check for a folder of `inputs/`. It panics on a fault, and returns whether the input is valid.
+pub fn parser(name: &str) -> fn(&[u8]) -> bool {
+    match name {
+        "sections" => hosts::framing,
+        "ip" | "iptables" | "nft" | "runtime" => hosts::outputs,
+        "metrics" => metrics,
+        "certificates" => certificates,
+        "plans" => plans,
+        _ => panic!("unknown parser {name:?}"),
+    }
+}
+
+fn metrics(input: &[u8]) -> bool {
+    let Some(metrics) = Metrics::read(&String::from_utf8_lossy(input)) else {
+        return false;
+    };
+    metrics.known().for_each(drop);
+    let difference = metrics.fsync.since(&metrics.commit);
+    for histogram in [metrics.fsync, metrics.commit].into_iter().chain(difference) {
+        assert!(histogram.count() >= 0.0, "{histogram:?}");
+        histogram.quantile(0.99);
+    }
+    true
+}
+
+fn is_trusted(server: &[u8], ca: &[u8]) -> bool {
+    let verifier = Trust::Roots(vec![ca.to_vec()]).verifier().unwrap();
+    let name = "cp1.example.com".try_into().unwrap();
+    verifier
+        .verify_server_cert(&server.into(), &[], &name, &[], UnixTime::since_unix_epoch(NOW))
+        .is_ok()
+}
+
+fn certificates(input: &[u8]) -> bool {
+    assert_eq!(
+        is_trusted(input, CA),
+        input == SERVER,
+        "the CA has signed only one certificate"
+    );
+    for shown in Shown::all(input).into_iter().chain(Shown::read(input)) {
+        shown.is_for("10.0.0.1");
+    }
+    // The signature of a root is not checked, so changed ones reach the rules for chains and names.
+    is_trusted(SERVER, input)
+        | is_trusted(input, input)
+        | tls::roots(input).is_ok()
+        | tls::identity(input, input).is_ok()
+}
+
+fn plans(input: &[u8]) -> bool {
+    let Some(written) = str::from_utf8(input).ok().and_then(rewrite_plan) else {
+        return false;
+    };
+    assert_eq!(rewrite_plan(&written), Some(written));
+    true
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    #[test]
+    fn seeds_are_valid_and_findings_stay_fixed() {
+        for folder in fs::read_dir("inputs").unwrap().flatten() {
+            let check = super::parser(&folder.file_name().to_string_lossy());
+            for file in fs::read_dir(folder.path()).unwrap().flatten() {
+                let is_finding = file.file_name().to_string_lossy().starts_with("found-");
+                assert!(check(&fs::read(file.path()).unwrap()) || is_finding, "{file:?}");
+            }
+        }
+    }
+}
