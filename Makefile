@@ -37,9 +37,10 @@ demo-nodes:
 test: testbed ## Run the main tests, most of them against real servers
 	@tests/run.sh $(TEST)
 
+# The second part also runs after a failure, so that one run shows all.
 test-all: ## Run all tests: also the long ones, 100,000 random cases and kubeadm (as root)
-	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--
-	@$(MAKE) --no-print-directory test-kubeadm
+	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--; code=$$?; \
+	$(MAKE) --no-print-directory test-kubeadm && exit $$code
 
 # Two at a time: a cluster mostly waits, but needs about one core.
 test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as root)

@@ -86,6 +86,8 @@ impl Told {
         let is = |starts: &[&str]| starts.iter().any(|start| line.starts_with(start));
         match self {
             _ if line.contains(" has been Terminating for ") => Self::Verdict,
+            // The watch of a tainted node prints at any time, also directly after a verdict.
+            _ if line.contains(" untainted: ") => Self::Nothing,
             Self::Verdict if is(&["Note: ", "Warning: "]) => Self::Verdict,
             Self::Verdict | Self::Causes
                 if is(&[
