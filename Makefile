@@ -42,10 +42,10 @@ test-all: ## Run all tests: also the long ones, 100,000 random cases and kubeadm
 	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--; code=$$?; \
 	$(MAKE) --no-print-directory test-kubeadm && exit $$code
 
-# Two at a time: a cluster mostly waits, but needs about one core.
+# One at a time, because a cluster needs the whole machine.
 test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as root)
 	@tests/testbed/build.sh kubeadm
-	@UPKEEP_ALONE=1 RUST_TEST_THREADS=$${RUST_TEST_THREADS:-2} tests/run.sh --tests -- --ignored $(TEST)
+	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(TEST)
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack

@@ -25,8 +25,6 @@ export UPKEEP_QUEUE=$work/queue UPKEEP_SKIPPED=$work/skipped
 mkdir -p "$UPKEEP_QUEUE" "$logs"
 : >"$UPKEEP_SKIPPED"
 is_short=$(($# == 0))
-# One program at a time, each with a longer limit.
-is_alone=$((${UPKEEP_ALONE:-0} || ${RUST_TEST_THREADS:-0} == 1))
 cores=$(getconf _NPROCESSORS_ONLN)
 
 run() { # program, threads
@@ -37,7 +35,7 @@ run() { # program, threads
 	# libtest prints times only with an unstable option. The variable allows it, and no compiler gets it.
 	echo "export RUST_TEST_THREADS=$threads RUSTC_BOOTSTRAP=1" | cat - "$work/$1" >"$work/$1.sh"
 	# A test that hangs fails, and the other programs still run.
-	timeout --foreground --verbose $((is_alone ? 90 : 30))m bash "$work/$1.sh" -Zunstable-options --report-time "${long[@]}" >"$log" 2>&1 </dev/null &
+	timeout --foreground --verbose $((threads == 1 ? 90 : 30))m bash "$work/$1.sh" -Zunstable-options --report-time "${long[@]}" >"$log" 2>&1 </dev/null &
 	echo $! >"$work/$1.pid"
 	if wait $!; then
 		result=$(sed -n 's/^test result: ok\. \([0-9]* passed\).*; finished/ \1/p' "$log")
@@ -73,7 +71,7 @@ report_skips() {
 runner="target.'cfg(unix)'.runner = ['$here/run.sh', '--save']"
 "${CARGO:-cargo}" test --locked --workspace --no-fail-fast --config "$runner" "$@"
 rm -f "$logs"/*.log
-if [ $is_alone = 0 ]; then
+if [ "${RUST_TEST_THREADS:-}" != 1 ]; then
 	lane evacuate:4 &
 	lane finalize:7 &
 	wait

@@ -200,7 +200,15 @@ fn a_failed_probe_switches_back_and_a_killed_move_continues() {
 fn nodes_are_as_if_they_never_had_cilium() {
     let Some(site) = Site::start(&ROLES) else { return };
     let (cluster, hosts) = (&site.cluster, site.cluster.small_hosts());
-    let lines = |host: &Host<'_>| state(host).lines().map(str::to_owned).collect::<Vec<String>>();
+    // The network of the bed creates its lock when the runtime first calls it, which can be at any time after the removal.
+    let is_lasting = |line: &&str| !line.contains("/var/lib/cni/networks/testbed/lock");
+    let lines = |host: &Host<'_>| {
+        state(host)
+            .lines()
+            .filter(is_lasting)
+            .map(str::to_owned)
+            .collect::<Vec<String>>()
+    };
     cluster.offer_cilium();
     let before = hosts.each_ref().map(lines);
     site.admin("helm install cilium cilium/cilium -n kube-system -f testbed.yaml --set 'ipam.operator.clusterPoolIPv4PodCIDRList={10.245.0.0/16}'");
