@@ -13,7 +13,7 @@ PATH=$PATH:/var/lib/rancher/k3s/data/current/bin:/var/lib/rancher/k3s/data/curre
 newline='
 '
 
-# section KIND NAME TEXT. If a name has a line break, somebody wants to forge other sections.
+# section KIND NAME TEXT. A name with a line break could forge other sections.
 section() {
 	case $2 in *"$newline"*) return ;; esac
 	printf '%s %s %s\n%s\n' "$1" "${#3}" "$2" "$3"
