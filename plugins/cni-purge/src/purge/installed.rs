@@ -251,9 +251,7 @@ impl<'a> Installed<'a> {
                 Exit::Failed | Exit::Refused => stopped(Exit::Incomplete),
                 exit => stopped(exit),
             },
-            Err(error) if error.causes().is_empty() => {
-                with_reasons(stopped(Exit::Incomplete).caused_by(&error), &error)
-            }
+
             Err(error) => with_reasons(stopped(Exit::Incomplete), &error),
         };
         if backup.folder().read_dir().is_ok_and(|mut files| files.next().is_some()) {
@@ -302,9 +300,33 @@ fn unfit_nodes(preview: &Preview) -> Vec<Refusal> {
     refusing.chain(unread).chain(unknown).collect()
 }
 
-/// The headline of an evacuation speaks only for its own part of the run.
+/// The headline of an evacuation speaks only for its own part of the run. So it appears only if nothing else says why.
 fn with_reasons(error: Error, part: &Error) -> Error {
+    let error = if part.causes().is_empty() {
+        error.caused_by(part)
+    } else {
+        error
+    };
     part.hints()
         .iter()
         .fold(part.causes().iter().fold(error, Error::caused_by), Error::hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_part_always_gives_a_reason() {
+        let causes = |part: Error| {
+            with_reasons(Error::failed("nodes are still cordoned"), &part)
+                .causes()
+                .join("; ")
+        };
+        assert_eq!(causes(Error::failed("connection refused")), "connection refused");
+        assert_eq!(
+            causes(Error::failed("nothing was changed").caused_by("forbidden")),
+            "forbidden"
+        );
+    }
 }
