@@ -28,7 +28,7 @@ impl Histogram {
         if self.buckets.len() < MAX_BUCKETS
             && let Ok(bound) = le.parse::<f64>()
             && !bound.is_nan()
-            && count.is_finite()
+            && (0.0..f64::INFINITY).contains(&count)
         {
             let at = self.buckets.partition_point(|(known, _)| *known < bound);
             self.buckets.insert(at, (bound, count));

@@ -72,9 +72,9 @@ pub fn write_rules(output: &[u8], mut to: impl Write) -> io::Result<()> {
         // As in `upkeep::ssh::sections`: the kind, the length and the name.
         let text = String::from_utf8_lossy(&head);
         let mut words = text.trim_end().splitn(3, ' ').skip(1);
-        let length = words.next().and_then(|length| length.parse().ok()).unwrap_or(0);
+        let length: u64 = words.next().and_then(|length| length.parse().ok()).unwrap_or(0);
         let name = words.next().unwrap_or_default();
-        let mut content = from.by_ref().take(length + 1);
+        let mut content = from.by_ref().take(length.saturating_add(1));
         if name.starts_with("ip") && name.ends_with("-save") {
             write!(to, "\n# {name}\n")?;
             io::copy(&mut content, &mut to)?;
