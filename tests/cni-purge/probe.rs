@@ -106,7 +106,23 @@ fn each_planted_cause_is_named() {
             });
             bed.doctor(&PODS).expect(0);
         }
+        on_host("ip link set vxlan.calico down");
+        let ran = bed.doctor(&PODS).expect(1);
+        on_host(&hint(
+            ran.says("node cp2: the link vxlan.calico is down"),
+            "ip link set",
+        ));
+        on_host("ip link show up | grep vxlan.calico");
+        // It adds the routes of the link again.
         on_host("pkill -CONT calico-felix");
+        wait_healthy(bed);
+
+        on_host("pod ip route del default");
+        bed.cluster
+            .shell(&hint(&bed.doctor(&PODS).expect(1), "kubectl delete"))
+            .expect(0);
+        bed.wait_pods(6, "10.244.");
+        wait_healthy(bed);
 
         // A policy is no fault.
         bed.cluster.create(json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny", "namespace": "default"}, "spec": {}}));
