@@ -43,7 +43,7 @@ const LOOP: &str = r#"for host do ssh -F "$0" "$host" '
     ipset list -n | grep cali | xargs -n 1 ipset destroy'; done"#;
 
 /// Prints a table row for each tool, or why this machine cannot start hosts.
-pub fn cni(plugin: &Path, before: Option<&Path>) {
+pub fn cni(plugin: &Path, before: Option<&Path>, with_many_hosts: bool) {
     super::start(&[plugin]);
     if !Hosts::can_run_with(&CNI_TOOLS) {
         return;
@@ -57,7 +57,9 @@ pub fn cni(plugin: &Path, before: Option<&Path>) {
     });
     println!("| hosts | rules of Calico on each | what | seconds | x one host | peak MiB |");
     println!("|---|---|---|---|---|---|");
-    many_hosts(&cluster, plugin, before);
+    if with_many_hosts {
+        many_hosts(&cluster, plugin, before);
+    }
     many_rules(&cluster, plugin, before);
 }
 

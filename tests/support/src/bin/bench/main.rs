@@ -41,7 +41,9 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 8] = ["probe", "reboot", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck"];
+const SEPARATE: [&str; 9] = [
+    "rules", "probe", "reboot", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
+];
 
 fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
@@ -82,8 +84,8 @@ fn main() {
         hosts::hosts(&etcd_status, before(&etcd_status).as_deref());
         println!();
     }
-    if wanted("cni") {
-        cni::cni(&cni_purge, before(&cni_purge).as_deref());
+    if wanted("cni") || wanted("rules") {
+        cni::cni(&cni_purge, before(&cni_purge).as_deref(), wanted("cni"));
         println!();
     }
     if wanted("probe") {
