@@ -134,12 +134,12 @@ impl Rule {
         let mut args = self.args();
         std::iter::from_fn(move || {
             loop {
-                let arg = args.next()?;
-                if arg == name {
+                let arg = args.next_bytes()?;
+                if *arg == *name.as_bytes() {
                     return args.next();
                 }
-                if TEXTS.contains(&&*arg) {
-                    args.next();
+                if TEXTS.iter().any(|text| *text.as_bytes() == *arg) {
+                    args.next_bytes();
                 }
             }
         })

@@ -12,19 +12,21 @@ pub struct Words<'a> {
     pub rest: &'a [u8],
 }
 
-impl Words<'_> {
+impl<'a> Words<'a> {
     /// Continues with the next line.
     pub fn next_line(&mut self) {
-        self.by_ref().for_each(drop);
+        self.skip_words();
         self.rest = self.rest.strip_prefix(b"\n").unwrap_or(self.rest);
     }
-}
 
-impl<'a> Iterator for Words<'a> {
-    type Item = Cow<'a, str>;
+    /// Continues at the end of the line.
+    pub(crate) fn skip_words(&mut self) {
+        while self.next_bytes().is_some() {}
+    }
 
-    fn next(&mut self) -> Option<Cow<'a, str>> {
-        while let Some(rest) = self.rest.strip_prefix(b" ") {
+    /// The next word, not decoded: 50,000 rules have a million words, and most are only skipped.
+    pub(super) fn next_bytes(&mut self) -> Option<Cow<'a, [u8]>> {
+        while let [b' ', rest @ ..] = self.rest {
             self.rest = rest;
         }
         if matches!(self.rest, [] | [b'\n', ..]) {
@@ -36,9 +38,20 @@ impl<'a> Iterator for Words<'a> {
     }
 }
 
+impl<'a> Iterator for Words<'a> {
+    type Item = Cow<'a, str>;
+
+    fn next(&mut self) -> Option<Cow<'a, str>> {
+        Some(match self.next_bytes()? {
+            Cow::Borrowed(word) => String::from_utf8_lossy(word),
+            Cow::Owned(word) => String::from_utf8_lossy(&word).into_owned().into(),
+        })
+    }
+}
+
 /// A word in quotes, and the text after it. Nothing if the first quote belongs to a name.
-fn quoted(text: &[u8]) -> Option<(Cow<'_, str>, &[u8])> {
-    let text = text.strip_prefix(b"\"")?;
+fn quoted(text: &[u8]) -> Option<(Cow<'_, [u8]>, &[u8])> {
+    let [b'"', text @ ..] = text else { return None };
     let (mut end, mut has_escapes) = (0, false);
     loop {
         match &text[end..] {
@@ -54,20 +67,19 @@ fn quoted(text: &[u8]) -> Option<(Cow<'_, str>, &[u8])> {
     let (word, rest) = (&text[..end], &text[end + 1..]);
     // Nearly all have none, and nodes can have 50,000 rules.
     if !has_escapes {
-        return Some((String::from_utf8_lossy(word), rest));
+        return Some((word.into(), rest));
     }
     let mut bytes = word.iter().copied();
     let unescaped = std::iter::from_fn(|| match bytes.next()? {
         b'\\' => bytes.next(),
         byte => Some(byte),
     });
-    let word: Vec<u8> = unescaped.collect();
-    Some((String::from_utf8_lossy(&word).into_owned().into(), rest))
+    Some((unescaped.collect(), rest))
 }
 
 /// A word without quotes, and the text after it.
-fn plain(text: &[u8]) -> (Cow<'_, str>, &[u8]) {
+fn plain(text: &[u8]) -> (Cow<'_, [u8]>, &[u8]) {
     let end = text.iter().position(|byte| matches!(byte, b' ' | b'\n'));
     let (word, rest) = text.split_at(end.unwrap_or(text.len()));
-    (String::from_utf8_lossy(word), rest)
+    (word.into(), rest)
 }

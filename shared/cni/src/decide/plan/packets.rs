@@ -131,9 +131,15 @@ impl<'a> Own<'a> {
         if self.chains.is_empty() {
             return BTreeSet::new();
         }
-        let is_own = |rule: &Rule| self.chains.contains(rule.chain.as_str()) || self.has_rule(rule);
         let called_by = |own: bool| -> BTreeSet<&'a str> {
-            let rules = self.table.rules.iter().filter(|rule| is_own(rule) == own);
+            // The rules of a chain follow each other, so one search for the chain is enough.
+            let chains = self.table.rules.chunk_by(|one, next| one.chain == next.chain);
+            let rules = chains.flat_map(|rules| {
+                let is_own_chain = self.chains.contains(rules[0].chain.as_str());
+                rules
+                    .iter()
+                    .filter(move |rule| (is_own_chain || self.has_rule(rule)) == own)
+            });
             let targets = rules.filter_map(Rule::target);
             targets
                 .filter_map(|target| self.chains.get(&*target).copied())

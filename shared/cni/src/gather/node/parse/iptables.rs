@@ -74,7 +74,7 @@ fn incompatible(comment: &[String]) -> Option<&str> {
 fn rule(words: &mut Words<'_>) -> Option<Rule> {
     let chain = words.next()?.into_owned();
     let start = words.rest;
-    words.by_ref().for_each(drop);
+    words.skip_words();
     let spec = &start[..start.len() - words.rest.len()];
     Some(Rule {
         chain,
