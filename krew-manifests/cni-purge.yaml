@@ -6,14 +6,16 @@ metadata:
 spec:
   version: v0.2.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
-  shortDescription: Remove a CNI, or what a deleted one has left
+  shortDescription: Remove, repair or replace a CNI
   description: |
     Removes a CNI after its pods, from nodes and from the cluster: links, routes,
     iptables rules, BPF programs, files, custom resources. It also stops pods that
     stay Terminating after "kubectl delete -f calico.yaml". Before each change, it
     shows what it will do, and saves the previous state.
     "kubectl cni-purge list" shows the CNIs of each node. "kubectl cni-purge doctor"
-    checks the pod network, and names the command that helps. Both change nothing.
+    checks the pod network, and names the command that helps. With --probe, it also
+    sends packets between pods, and --fix repairs what it can.
+    "kubectl cni-purge calico --replace-with=cilium" moves a cluster node by node.
   caveats: |
     The plugin connects to nodes by SSH, with the "ssh" of your system, and needs
     root there: add --sudo, or log in with --ssh-user=root. With --no-ssh, "list"

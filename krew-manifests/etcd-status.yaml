@@ -6,7 +6,7 @@ metadata:
 spec:
   version: v0.2.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
-  shortDescription: Show whether etcd is healthy
+  shortDescription: Check, change and recover etcd safely
   description: |
     Shows whether the etcd of a cluster is healthy, and what the next failure would
     do: a verdict, a row for every member (also for members that are down or never

@@ -14,7 +14,8 @@ spec:
     that blocks. If a budget can never allow an eviction, it can scale the
     Deployment up temporarily. If a machine is powered off, it can remove its pods
     and detach its volumes. It can also delete the node from the cluster, or restore
-    the node afterwards.
+    the node afterwards. By SSH, it can reboot, shut down, reset or rejoin the
+    machine.
   caveats: |
     To complete names after "kubectl evacuate", kubectl needs a link that Krew
     cannot create. On Linux and macOS, create it once:
