@@ -254,7 +254,8 @@ fn w2_w3_other_control_planes() {
     look(&[])
         .expect(1)
         .says("UNKNOWN")
-        .says("WARN W2  the control plane is managed by the provider");
+        .says("WARN W2  the control plane is managed by the provider, or runs outside of the nodes")
+        .says("if etcd is yours: 'kubectl etcd-status --endpoints=");
     let server = |name: &str, flags: [&str; 2]| {
         let command = [&["kube-apiserver"][..], &flags].concat();
         json!({"apiVersion": "v1", "kind": "Pod",

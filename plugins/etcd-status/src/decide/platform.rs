@@ -72,7 +72,12 @@ pub fn without_pods(kubernetes: &Kubernetes) -> (String, String) {
         );
     }
     if kubernetes.control_planes.as_ref().is_ok_and(Vec::is_empty) {
-        return managed("the provider");
+        // A control plane of your own looks the same, if its machines have no kubelet.
+        let (_, hint) = managed("the provider");
+        return (
+            "the control plane is managed by the provider, or runs outside of the nodes".to_owned(),
+            format!("{hint}; if etcd is yours: {}", direct([])),
+        );
     }
     (
         "there is no etcd pod in kube-system".to_owned(),
