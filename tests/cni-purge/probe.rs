@@ -1,7 +1,9 @@
 //! `doctor --probe` with planted faults.
 
+use std::process::Command;
+
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Ran, wait_for};
 
 use crate::{
     installed::{Bed, with_calico},
@@ -118,9 +120,10 @@ fn each_planted_cause_is_named() {
         wait_healthy(bed);
 
         on_host("pod ip route del default");
-        bed.cluster
-            .shell(&hint(&bed.doctor(&PODS).expect(1), "kubectl delete"))
-            .expect(0);
+        let delete = hint(&bed.doctor(&PODS).expect(1), "kubectl delete");
+        let mut shell = Command::new("sh");
+        shell.envs(bed.cluster.env()).args(["-c", &delete]);
+        Ran::to_the_end(shell, DEFAULT_TIMEOUT).expect(0);
         bed.wait_pods(6, "10.244.");
         wait_healthy(bed);
 
