@@ -251,7 +251,6 @@ impl<'a> Installed<'a> {
                 Exit::Failed | Exit::Refused => stopped(Exit::Incomplete),
                 exit => stopped(exit),
             },
-
             Err(error) => with_reasons(stopped(Exit::Incomplete), &error),
         };
         if backup.folder().read_dir().is_ok_and(|mut files| files.next().is_some()) {
