@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: cni-purge
 spec:
-  version: v0.2.0
+  version: v0.3.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Remove, repair or replace a CNI
   description: |
@@ -35,20 +35,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-cni-purge_v0.2.0_linux_amd64.tar.gz
-    sha256: 340efbb5a212fed23e9e60594d12cbc64e343360397a37ff1192c021560a9d94
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_linux_amd64.tar.gz
+    sha256: a4497b403745526725082922813d39df92bedfd2acc6c906c36d0331b8680bf2
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-cni-purge_v0.2.0_linux_arm64.tar.gz
-    sha256: 2da86b17034ff762089423926a7e6504e47efb2f230bcc236e71f446c6a324c3
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_linux_arm64.tar.gz
+    sha256: ec56f40b61462ec60c47580c5673dd5532c4e56eb3f11f6a81c5f693f22f9408
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-cni-purge_v0.2.0_windows_amd64.tar.gz
-    sha256: b34556cc2420b03e448580901058cd2a582d3559c3aaff7b378366fbfc40c396
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_windows_amd64.tar.gz
+    sha256: 73414478696c7d9419e014f389aafa0463d72baa83f724edd56d288e73654f15
     bin: kubectl-cni_purge.exe

@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: etcd-status
 spec:
-  version: v0.2.0
+  version: v0.3.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Check, change and recover etcd safely
   description: |
@@ -33,20 +33,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-etcd-status_v0.2.0_linux_amd64.tar.gz
-    sha256: 3d9de87603fa4a32add1d806a9c4b72a961f10f9cc6351423dd655cf5934458a
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_linux_amd64.tar.gz
+    sha256: f6d20337849fdb7fc9fb4c6bc97fc77a2b7b27c9759c57bc2762caff5f9dce88
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-etcd-status_v0.2.0_linux_arm64.tar.gz
-    sha256: 1026d1ad6350b061414fb2799cbb07596fdb27b43c5d929d82df2deaaae14629
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_linux_arm64.tar.gz
+    sha256: 744b018ddd1564bbeb83f0db75eecaf570770ac268310daf2f0dce4240f6de8e
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-etcd-status_v0.2.0_windows_amd64.tar.gz
-    sha256: 96355cabecbb0f30112859410702674db24ae6687ca3dd68e524919b1799e1d4
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_windows_amd64.tar.gz
+    sha256: 273e7ca7635f61044ec68d0fdd38f0262588ea348d503d92a3bcf67232f2f6cd
     bin: kubectl-etcd_status.exe

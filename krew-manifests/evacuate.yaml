@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: evacuate
 spec:
-  version: v0.2.0
+  version: v0.3.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Empty a node safely and fast
   description: |
@@ -31,20 +31,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-evacuate_v0.2.0_linux_amd64.tar.gz
-    sha256: 3b60a0b7746c1ad4b9840f94f9d37a12c212c6b5a5ded7989f484c26ebfaf2d4
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_linux_amd64.tar.gz
+    sha256: 8923ab7c9c3e06b2ae47223c06ae37c459cd2bbddb2c3eda593311d3bdde2097
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-evacuate_v0.2.0_linux_arm64.tar.gz
-    sha256: 83d81f65cedd25e2f6661d85eacb8d1f3cc4300d2717c68e889626d4313ae10b
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_linux_arm64.tar.gz
+    sha256: dae29e5894d34d2fe3042b78c9e8a624afc7f3beb3c055941ad7691390879ef8
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-evacuate_v0.2.0_windows_amd64.tar.gz
-    sha256: 76dbcdfa25e3c70896f0797feb488da2f8b2de8d5bce2e8ccc2ff7cabb9a6d38
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_windows_amd64.tar.gz
+    sha256: 2a59fb338da3c698e4e34083387a21843f9e87c5533171990a36e2226da9f8b8
     bin: kubectl-evacuate.exe

@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: finalize
 spec:
-  version: v0.2.0
+  version: v0.3.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Explain and fix stuck deletions
   description: |
@@ -30,20 +30,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-finalize_v0.2.0_linux_amd64.tar.gz
-    sha256: 909bf42931de1cd578868da1a1121044729528c0e585f365fdf3f6ae3b7c0a7e
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_linux_amd64.tar.gz
+    sha256: aacc1ade17348f9f9572cbae09f624807739b226f18d779534d26b594144edee
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-finalize_v0.2.0_linux_arm64.tar.gz
-    sha256: 16f2675950c21ad20e67edabe2ab5e4c6763268668d35c9ee2f9c8a6d02e11d9
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_linux_arm64.tar.gz
+    sha256: d38a9fc0402795d9393d23fd36a08e2693b499a11632e4a4a7ad1b218c696c5c
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.2.0/kubectl-finalize_v0.2.0_windows_amd64.tar.gz
-    sha256: fbe91f427d59fe4491fa14924f86cf5cff6679afe9429d44f3c93dc14625a8bc
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_windows_amd64.tar.gz
+    sha256: 34bd7593d4e6dd8c20c8140d6dd20b0c0f04d6a45c61b8f8a463cad1286976f4
     bin: kubectl-finalize.exe
