@@ -1,7 +1,6 @@
 //! Reads the cluster and its nodes at the same time.
 
 mod chosen;
-mod pending;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -14,12 +13,11 @@ use upkeep::{
     Error, Result,
     client::{Agent, Connection, Limits, Options, connect_with},
     pods::NodePods,
-    ssh::{Host, Hosts, address},
+    ssh::{Host, Hosts, Pending, address},
     ui::{Ui, escape, human_duration, rerun},
 };
 
-use self::chosen::{check_names, named, nodes, outside};
-pub use self::pending::Pending;
+use self::chosen::{check_names, choice, nodes};
 use crate::{
     catalogue::Catalogue,
     cli::Cli,
@@ -240,7 +238,7 @@ async fn machines(
         Some(connection) => nodes(cli, ui, connection).await?,
         None => {
             check_names(cli, &BTreeSet::new())?;
-            BTreeSet::from_iter(named(cli)).into_iter().map(outside).collect()
+            choice(cli).nodes(ui, Ok(Vec::new()))?
         }
     };
     let patterns = catalogue.files();

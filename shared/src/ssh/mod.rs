@@ -10,11 +10,13 @@
 
 mod address;
 mod args;
+mod choice;
 mod command;
 mod error;
 mod files;
 mod frame;
 mod meaning;
+mod pending;
 mod pod;
 mod run;
 mod sections;
@@ -24,7 +26,9 @@ mod sudo;
 
 pub use address::address;
 pub use args::SshArgs;
+pub use choice::{Choice, NAME_THE_NODES, suggest_address};
 pub use error::{Evidence, HostError};
+pub use pending::Pending;
 pub use run::Output;
 pub use sections::{Section, sections};
 pub use stream::Stream;

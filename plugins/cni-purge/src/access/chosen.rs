@@ -7,7 +7,8 @@ use kube::{Api, ResourceExt as _, api::ListParams};
 use upkeep::{
     Error, Result,
     client::{Connection, pages},
-    ui::{Ui, command, escape, list, quoted},
+    ssh::{Choice, NAME_THE_NODES, suggest_address},
+    ui::{Ui, command, list},
 };
 
 use crate::{cli::Cli, gather::cluster::is_without_linux};
@@ -40,32 +41,16 @@ pub async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<No
     if listed.is_ok() {
         check_names(cli, &known)?;
     }
-    let named = named(cli);
-    let mut nodes = match listed {
-        Ok(nodes) => nodes,
-        Err(error) if named.is_empty() => {
-            let hint = match cli.is_removal() {
-                // It would be refused.
-                true => format!(
-                    "a removal needs the API server: '{}' has to work first",
-                    command("kubectl get nodes", [])
-                ),
-                false => "if the API server is down, name the nodes with --ssh-host=NODE=ADDRESS".to_owned(),
-            };
-            return Err(connection.explain(&error).hint(hint));
-        }
-        Err(error) => {
-            let reason = escape(&connection.explain(&error).to_string());
-            ui.warning(&format!("connecting only to the nodes that you name: {reason}"));
-            Vec::new()
-        }
+    let hint = match cli.is_removal() {
+        // It would be refused.
+        true => format!(
+            "a removal needs the API server: '{}' has to work first",
+            command("kubectl get nodes", [])
+        ),
+        false => NAME_THE_NODES.to_owned(),
     };
-    for name in named {
-        if !nodes.iter().any(|node| node.name_any() == name) {
-            nodes.push(outside(name));
-        }
-    }
-    nodes.sort_by_key(|node| node.name_any());
+    let listed = listed.map_err(|error| connection.explain(&error));
+    let nodes = choice(cli).nodes(ui, listed).map_err(|error| error.hint(hint))?;
     match nodes.is_empty() {
         true => Err(Error::failed("the cluster has no nodes").hint("name machines with --ssh-host=NODE=ADDRESS")),
         false => Ok(nodes),
@@ -73,25 +58,13 @@ pub async fn nodes(cli: &Cli, ui: &Ui, connection: &Connection) -> Result<Vec<No
 }
 
 /// The nodes that the command line names.
-pub fn named(cli: &Cli) -> Vec<&str> {
-    match cli.nodes.is_empty() {
-        true => cli.ssh.ssh_hosts.iter().map(|(node, _)| node.as_str()).collect(),
-        false => cli.chosen_nodes(),
-    }
-}
-
-/// A machine without a Node object.
-pub fn outside(name: &str) -> Node {
-    let mut node = Node::default();
-    node.metadata.name = Some(name.to_owned());
-    node
+pub fn choice(cli: &Cli) -> Choice<'_> {
+    Choice::new(cli.chosen_nodes(), &cli.ssh)
 }
 
 /// Fails if `--node` names a node that is neither in the cluster nor in `--ssh-host`.
 pub fn check_names(cli: &Cli, known: &BTreeSet<String>) -> Result<()> {
-    let has_address = |name: &str| cli.ssh.ssh_hosts.iter().any(|(node, _)| node == name);
-    let mut chosen = cli.chosen_nodes().into_iter();
-    let Some(unknown) = chosen.find(|name| !known.contains(*name) && !has_address(name)) else {
+    let Some(unknown) = choice(cli).unknown(|name| known.contains(name)) else {
         return Ok(());
     };
     let mut error = Error::usage(format!("node {unknown:?} not found"));
@@ -99,8 +72,7 @@ pub fn check_names(cli: &Cli, known: &BTreeSet<String>) -> Result<()> {
         error = error.hint(format!("nodes of the cluster are: {}", list(known, NAMED)));
     }
     if !cli.no_ssh {
-        let flag = quoted(&format!("--ssh-host={unknown}=ADDRESS"));
-        error = error.hint(format!("for a machine outside the cluster, add {flag}"));
+        error = suggest_address(error, unknown);
     }
     Err(error)
 }

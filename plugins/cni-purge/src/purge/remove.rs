@@ -4,11 +4,10 @@ use std::cell::Cell;
 
 use futures::future::join_all;
 use tokio::sync::{OnceCell, Semaphore};
-use upkeep::{Exit, backup::Backup, client::Connection, signals::Signals, ui::escape};
+use upkeep::{Exit, backup::Backup, client::Connection, signals::Signals, ssh::Pending, ui::escape};
 
 use super::{Installed, Run};
 use crate::{
-    access::Pending,
     act::{self, Cleaner},
     catalogue::Entry,
     decide::{

@@ -1,12 +1,11 @@
-//! What the command waits for.
+//! The nodes that a command waits for.
 
 use std::{cell::RefCell, collections::BTreeMap, pin::pin, time::Duration};
 
 use tokio::sync::Notify;
-use upkeep::{
-    ssh::Hosts,
-    ui::{Ui, list, plural},
-};
+
+use super::Hosts;
+use crate::ui::{Ui, list, plural};
 
 /// After so much time, a line shows what the command waits for. Then the steps are drawn again as often: a slow terminal skips
 /// some changes.
