@@ -22,11 +22,12 @@ pub const VERSION: u8 = 2;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
+    kind: &'static str,
+    version: u8,
     dry_run: &'static str,
     /// How it ended; `preview` for a dry run.
     outcome: Value,
-    #[serde(skip)]
-    exit: Exit,
+    exit_code: u8,
     #[serde(skip_serializing_if = "Option::is_none")]
     seconds: Option<f64>,
     nodes: Vec<NodeDoc>,
@@ -116,10 +117,9 @@ impl<'a> Document<'a> {
     /// A document that cannot be written.
     pub fn print(&self, ui: &Ui, format: Format) -> Result<()> {
         if format.is_document() {
-            let whole = output::framed("Evacuation", VERSION, self.exit, self);
             ui.document(&match ui.is_version_1() {
-                true => output::document(format, &as_version_1(json!(whole)))?,
-                false => output::document(format, &whole)?,
+                true => output::document(format, &as_version_1(json!(self)))?,
+                false => output::document(format, self)?,
             });
         }
         Ok(())
@@ -153,9 +153,11 @@ fn plan_doc(preview: &Preview) -> PlanDoc<'_> {
 
 fn document(preview: &Preview, outcome: Value, exit: Exit, nodes: Vec<NodeDoc>) -> Document<'_> {
     Document {
+        kind: "Evacuation",
+        version: VERSION,
         dry_run: "none",
         outcome,
-        exit,
+        exit_code: exit.code(),
         seconds: None,
         nodes,
         moved: Vec::new(),
