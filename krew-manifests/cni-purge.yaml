@@ -36,19 +36,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_linux_amd64.tar.gz
-    sha256: a4497b403745526725082922813d39df92bedfd2acc6c906c36d0331b8680bf2
+    sha256: f1287a7d6754e461b4f04d52aa233e577de9f2ed6c85b36549501979f239f82c
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_linux_arm64.tar.gz
-    sha256: ec56f40b61462ec60c47580c5673dd5532c4e56eb3f11f6a81c5f693f22f9408
+    sha256: 8e1f0f8590844f07565487620296758d8c6ed6f1b65de0c6748c2d7d7a59cd86
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_windows_amd64.tar.gz
-    sha256: 73414478696c7d9419e014f389aafa0463d72baa83f724edd56d288e73654f15
+    sha256: ffc71c11a726b920b6c82602503a8d23a1268a78829911ec09a9429bd88ea7d1
     bin: kubectl-cni_purge.exe

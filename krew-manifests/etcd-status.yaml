@@ -34,19 +34,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_linux_amd64.tar.gz
-    sha256: f6d20337849fdb7fc9fb4c6bc97fc77a2b7b27c9759c57bc2762caff5f9dce88
+    sha256: 9650414cc531e6d80f197e49f09145f40b579ab6aef1b9760ec27c9650afcebb
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_linux_arm64.tar.gz
-    sha256: 744b018ddd1564bbeb83f0db75eecaf570770ac268310daf2f0dce4240f6de8e
+    sha256: 9d88b54cc48e6eb3bcfbff55b20c10fe71aa1f814dacb61d2893602e8ffcd29a
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_windows_amd64.tar.gz
-    sha256: 273e7ca7635f61044ec68d0fdd38f0262588ea348d503d92a3bcf67232f2f6cd
+    sha256: 7e724c5cc98292fe192e96645d3f42c8b0a90c759c0d898fa8518b21e6068e70
     bin: kubectl-etcd_status.exe

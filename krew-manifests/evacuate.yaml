@@ -32,19 +32,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_linux_amd64.tar.gz
-    sha256: 8923ab7c9c3e06b2ae47223c06ae37c459cd2bbddb2c3eda593311d3bdde2097
+    sha256: 84823b83ef7dca5dd4b384e83a3e90fe1f83249ac45785ac498d53672e4ea05a
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_linux_arm64.tar.gz
-    sha256: dae29e5894d34d2fe3042b78c9e8a624afc7f3beb3c055941ad7691390879ef8
+    sha256: 383e7ef62bf136add8b88aa65ce30d5ce03d9d4ab7b4252ab004cfe94497b535
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_windows_amd64.tar.gz
-    sha256: 2a59fb338da3c698e4e34083387a21843f9e87c5533171990a36e2226da9f8b8
+    sha256: 0acf09699226f0d53bb7cc559842b5219204098414ed6014cb1fba87d2adc297
     bin: kubectl-evacuate.exe

@@ -31,19 +31,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_linux_amd64.tar.gz
-    sha256: aacc1ade17348f9f9572cbae09f624807739b226f18d779534d26b594144edee
+    sha256: 4ddafea52a59a4691f02776eb1219e6d132d4ebb4a59427b6c71a2817ee0301e
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_linux_arm64.tar.gz
-    sha256: d38a9fc0402795d9393d23fd36a08e2693b499a11632e4a4a7ad1b218c696c5c
+    sha256: 91430a07c5331ee8c291d9a8d01a747a10168859e9981bcff8e65aa628df9425
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_windows_amd64.tar.gz
-    sha256: 34bd7593d4e6dd8c20c8140d6dd20b0c0f04d6a45c61b8f8a463cad1286976f4
+    sha256: 75b18092d192019c27e2d4e01c62a21f155920ce58edf1cd0a8d49d47192341a
     bin: kubectl-finalize.exe
