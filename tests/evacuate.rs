@@ -14,6 +14,8 @@ mod place;
 
 #[path = "evacuate/announcements.rs"]
 mod announcements;
+#[path = "evacuate/backends.rs"]
+mod backends;
 #[path = "evacuate/bad_input.rs"]
 mod bad_input;
 #[path = "evacuate/better.rs"]
@@ -42,6 +44,8 @@ mod machines;
 mod peers;
 #[path = "evacuate/questions.rs"]
 mod questions;
+#[path = "evacuate/releases.rs"]
+mod releases;
 #[path = "evacuate/removal.rs"]
 mod removal;
 #[path = "evacuate/reports.rs"]

@@ -34,10 +34,17 @@ rules:
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
     verbs: [list]
-  # To find other controllers that manage the nodes, and the pods of webhooks.
+  # To find the last backends of webhooks and aggregated APIs.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list]
+  - apiGroups: [apiregistration.k8s.io]
+    resources: [apiservices]
+    verbs: [list]
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions]
+    verbs: [list]
+  # To find other controllers that manage the nodes.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, list]

@@ -2,8 +2,8 @@
 
 use std::{fmt, ops::RangeInclusive};
 
-/// The Kubernetes releases that get no warning. CI runs only one of them (`docs/testing.md`).
-pub const KUBERNETES: RangeInclusive<Minor> = Minor(1, 25)..=Minor(1, 37);
+/// The Kubernetes releases that get no warning. `docs/testing.md` names those on which the tests run.
+pub const KUBERNETES: RangeInclusive<Minor> = Minor(1, 20)..=Minor(1, 37);
 
 /// A minor release of Kubernetes, `1.36`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,7 +28,7 @@ impl fmt::Display for Minor {
     }
 }
 
-/// The text of `--version` after the name: `v0.1.0 (commit 3f2a..., Kubernetes 1.25 to 1.37)`.
+/// The text of `--version` after the name: `v0.1.0 (commit 3f2a..., Kubernetes 1.20 to 1.37)`.
 pub fn version(version: &str, commit: &str) -> String {
     let (first, last) = KUBERNETES.into_inner();
     format!("v{version} (commit {commit}, Kubernetes {first} to {last})")

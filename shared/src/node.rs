@@ -11,6 +11,7 @@ use k8s_openapi::{api::core::v1::Node, jiff::Timestamp};
 
 use crate::{
     about::Minor,
+    client::Feature,
     ui::{human_duration, rerun},
 };
 
@@ -66,7 +67,7 @@ impl fmt::Display for Ready {
 /// Whether servers of this release certainly support the out-of-service taint. It is generally available since 1.28
 /// (KEP-2268). Before that it can be switched off, and before 1.26 it is off by default.
 pub fn knows_taint(release: Minor) -> bool {
-    release >= Minor::of(1, 28)
+    Feature::OutOfServiceTaint.is_in(Some(release))
 }
 
 /// What is known about the kubelet of one node.

@@ -262,7 +262,8 @@ fn missing_rights_to_tell_are_named_once() {
     Warning: cannot set the node conditions DrainInProgress and Drained: not allowed
     Warning: cannot create Events: not allowed
     told-rights-a: drained in TIME; 2 pods gone: 2 without a replacement
-    Note: the backup in SAVED has 2 deleted objects: told-rights/one, told-rights/two
+      hint: after the maintenance, run 'kubectl evacuate told-rights-a --uncordon'
+    Note: the backup has 2 deleted objects: told-rights/one, told-rights/two
       hint: 'kubectl apply -f SAVED' restores them
     --- exit Some(0)
     ");

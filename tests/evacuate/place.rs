@@ -118,7 +118,7 @@ pub fn names(objects: &[Value]) -> Vec<String> {
 /// Compares a text with a snapshot, without the parts that differ between runs.
 macro_rules! assert_text {
     ($text:expr, @$expected:literal) => {
-        insta::with_settings!({filters => crate::place::filters()}, {
+        insta::with_settings!({filters => testsupport::with_older(crate::place::filters())}, {
             insta::assert_snapshot!(crate::place::ordered($text), @$expected);
         });
     };

@@ -36,6 +36,7 @@ fn typed(command: &Command, answer: &str) -> String {
 
 #[test]
 fn questions_before_pods_are_forced() {
+    testsupport::needs!(22, "the deletion cost");
     let place = Place::new("asks");
     place.ns.deployment("web", 1, &Shape::new().prefers(&place.node));
     place.ns.wait_pods_ready(1);

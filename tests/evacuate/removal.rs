@@ -223,8 +223,8 @@ fn b36_a_node_with_a_finalizer_is_not_called_removed() {
       hint: its deletion cannot be undone
     error: node/b36f-a is drained, but was not deleted: its deletion cannot be undone, and waits for its finalizers: example.com/machine
     b36f-a: drained, but not deleted in TIME; 0 pods gone
-      hint: find out which controller removes these finalizers; the node is deleted when they are removed
-    Note: the backup in SAVED has 1 Terminating object: b36f-a
+      hint: 'kubectl finalize node b36f-a' shows which controller has to remove these finalizers
+    Note: the backup has 1 Terminating object: b36f-a
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     ");
@@ -264,7 +264,7 @@ fn b24_a_kubelet_that_lives_on_is_named() {
     b24-a: drained and deleted from the cluster in TIME; 0 pods gone
     Warning: the kubelet of node/b24-a still runs: it has re-created its Lease, which nothing deletes (lease kube-node-lease/b24-a)
       hint: stop the kubelet on the machine, then run 'kubectl delete lease -n kube-node-lease b24-a'; if the kubelet starts again, the node is back
-    Note: the backup in SAVED has 1 deleted object: b24-a
+    Note: the backup has 1 deleted object: b24-a
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     "#);

@@ -96,6 +96,7 @@ fn rights_to_empty() {
     node/rbac-empty-a drained
     --- stderr
     rbac-empty-a: drained in TIME; 1 pod gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate rbac-empty-a --uncordon'
     --- exit Some(0)
     ");
     assert_eq!(place.ns.pods_on(&place.node), [""; 0]);
@@ -184,7 +185,8 @@ fn rights_over_a_dead_node() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet rbac-dead/gone no longer exists (rbac-dead/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     rbac-dead-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: rbac-dead/stuck
+      hint: after the maintenance, run 'kubectl evacuate rbac-dead-a --uncordon'
+    Note: the backup has 1 deleted object: rbac-dead/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -242,7 +244,7 @@ fn rights_to_remove_a_node() {
     Warning: the kubelet of node/rbac-delete-a is running: when it restarts, it registers the node again, without the cordon
       hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
     rbac-delete-a: drained and deleted from the cluster in TIME; 0 pods gone
-    Note: the backup in SAVED has 1 deleted object: rbac-delete-a
+    Note: the backup has 1 deleted object: rbac-delete-a
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     "#);

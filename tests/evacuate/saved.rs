@@ -46,6 +46,7 @@ fn mode(path: &Path) -> u32 {
 }
 
 fn debug(place: &Place, pod: &str) {
+    testsupport::needs!(27, "profiles of kubectl debug");
     let mut kubectl = assert_cmd::Command::new(place.cluster().kubectl());
     let kubectl = kubectl.env_clear().envs(place.cluster().env());
     let args = [
@@ -112,7 +113,8 @@ fn saved_pods_come_back() {
     --- stderr
     Warning: deleting Pods that declare no controller: savep/alone, savep/other
     savep-a: drained in TIME; 3 pods gone: WHERE
-    Note: the backup in SAVED has 2 deleted objects: savep/alone, savep/other
+      hint: after the maintenance, run 'kubectl evacuate savep-a --uncordon'
+    Note: the backup has 2 deleted objects: savep/alone, savep/other
       hint: 'kubectl apply -f SAVED' restores them
     --- exit Some(0)
     ");

@@ -92,7 +92,10 @@ pub fn wait_all_on(ns: &Ns<'_>, node: &str, count: usize) {
 
 /// All permissions that the plugin can use, without those whose text begins with one of `without` (`list pods`).
 pub fn rights(without: &[&str]) -> Vec<Rule> {
-    const ALL: [(&str, &[&str]); 17] = [
+    const ALL: [(&str, &[&str]); 20] = [
+        ("endpointslices.discovery.k8s.io", &["list"]),
+        ("apiservices.apiregistration.k8s.io", &["list"]),
+        ("customresourcedefinitions.apiextensions.k8s.io", &["list"]),
         ("nodes", &["get", "list", "watch", "patch"]),
         ("nodes/status", &["patch"]),
         ("events", &["create"]),
@@ -181,7 +184,7 @@ pub fn would_evict(ns: &Ns<'_>, pod: &str) -> Result<(), String> {
 pub fn filters() -> Vec<(&'static str, &'static str)> {
     vec![
         (
-            r"-[bcdfghjklmnpqrstvwxz2456789]{8,10}-[bcdfghjklmnpqrstvwxz2456789]{5}\b",
+            r"-[bcdfghjklmnpqrstvwxz2456789]{6,10}-[bcdfghjklmnpqrstvwxz2456789]{5}\b",
             "-HASH",
         ),
         (r"\bin [0-9]+\.[0-9]s", "in TIME"),

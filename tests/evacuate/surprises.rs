@@ -95,6 +95,7 @@ fn known_operators_decide_whether_a_budget_can_recover() {
         .expect(3)
         .says("can never allow")
         .says_nothing_of("--surge");
+    testsupport::needs!(22, "the deletion cost");
     place
         .evacuate(&["--dry-run=client", "--surge"])
         .expect(3)

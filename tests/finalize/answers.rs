@@ -301,7 +301,7 @@ fn an_api_that_is_away_for_seconds_and_one_that_hangs() {
 #[test]
 fn a_server_that_was_not_tested_is_named_once() {
     let server = Https::start(|asked| {
-        let version = json!({"major": "1", "minor": "20+", "gitVersion": "v1.20.7-eks-1"});
+        let version = json!({"major": "1", "minor": "18+", "gitVersion": "v1.18.7-eks-1"});
         let none = json!({"kind": "Status", "apiVersion": "v1", "status": "Failure", "code": 404, "reason": "NotFound",
             "message": "there is no such path"});
         Some(if asked.path == "/version" { version } else { none })
@@ -311,7 +311,7 @@ fn a_server_that_was_not_tested_is_named_once() {
     let args = ["scan", &address, "--insecure-skip-tls-verify", "--token=none"];
     assert_run!(finalize(cluster, &args), @"
     --- stderr
-    Warning: the server runs Kubernetes v1.20.7-eks-1, but kubectl-finalize is only tested with 1.25 to 1.37
+    Warning: the server runs Kubernetes v1.18.7-eks-1, but kubectl-finalize is only tested with 1.20 to 1.37
     Error from server (NotFound): there is no such path
     --- exit Some(1)
     ");

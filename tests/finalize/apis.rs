@@ -67,7 +67,7 @@ fn s02_a_dead_api_holds_every_namespace() {
         possible steps:
           by hand     restore service kube-system/gone and its pods
           neutralise  [can leave objects behind] save and delete APIService v1beta1.custom.example.io, if you no longer need its API (--delete-apiservice=v1beta1.custom.example.io)
-          finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
+          finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in the storage of their API (--leave-behind=custom.example.io)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=neutralise --delete-apiservice=v1beta1.custom.example.io: this can leave objects behind
     --- exit Some(0)
@@ -90,7 +90,7 @@ fn s02_a_dead_api_holds_every_namespace() {
         possible steps:
           by hand     restore service kube-system/gone and its pods
           neutralise  [can leave objects behind] save and delete APIService v1beta1.custom.example.io, if you no longer need its API (--delete-apiservice=v1beta1.custom.example.io)
-          finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in etcd (--leave-behind=custom.example.io)
+          finalize    [can leave objects behind] remove the namespace although its custom.example.io cannot be listed; any that exist stay in the storage of their API (--leave-behind=custom.example.io)
     --- stderr
     error: namespace/s02 is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
@@ -156,7 +156,7 @@ fn s32_what_answers_is_in_the_namespace_itself() {
         possible steps:
           by hand     restore service s32/gone and its pods
           neutralise  delete APIService v1beta1.inside.example.io, because its backend is deleted with the namespace
-          finalize    [can leave objects behind] remove the namespace although its inside.example.io cannot be listed; any that exist stay in etcd (--leave-behind=inside.example.io)
+          finalize    [can leave objects behind] remove the namespace although its inside.example.io cannot be listed; any that exist stay in the storage of their API (--leave-behind=inside.example.io)
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);

@@ -114,8 +114,7 @@ fn a_no_ends_the_run() {
     strip: configmap asked/a: remove example.com/cleanup [can leave objects behind]. Do you want to continue? (y/N): y
     taking step strip: configmap asked/a: remove example.com/cleanup
     configmap asked/a is deleted
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
 }
@@ -130,8 +129,7 @@ fn a_no_after_a_yes_is_incomplete() {
     strip: configmap asked-twice/a: remove example.com/one [can leave objects behind]. Do you want to continue? (y/N): y
     taking step strip: configmap asked-twice/a: remove example.com/one
     strip: configmap asked-twice/a: remove example.com/two [can leave objects behind]. Do you want to continue? (y/N): n
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     error: configmap asked-twice/a is still held
       hint: as a last resort, re-run with --force-up-to=strip --namespace=asked-twice: this can leave objects behind
     --- exit Some(4)
@@ -182,8 +180,7 @@ fn one_question_for_many_changes() {
     taking step strip: configmap asked-many/c09: remove example.com/cleanup
     ... and 2 more
     namespace/asked-many is deleted
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
 }

@@ -34,13 +34,13 @@ fn three_causes_at_once() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     * service three/lb waits for service controller in cloud-controller-manager to remove its finalizer service.kubernetes.io/load-balancer-cleanup
         service controller in cloud-controller-manager: state unknown (Lease kube-system/cloud-controller-manager does not exist)
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
         possible steps:
           by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed
+          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed (--force-up-to=strip)
     * webhook three.example.com of validatingwebhookconfiguration/three does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
@@ -60,8 +60,7 @@ fn three_causes_at_once() {
     taking step strip: configmap three/held: remove example.com/cleanup
     taking step strip: service three/lb: remove service.kubernetes.io/load-balancer-cleanup
     validatingwebhookconfiguration.admissionregistration.k8s.io/three restored
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert_eq!(scene.cluster.get(kind, "", "three").unwrap()["webhooks"], before);
@@ -95,7 +94,7 @@ fn five_thousand_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object) (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");

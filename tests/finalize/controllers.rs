@@ -25,7 +25,7 @@ fn s10_a_load_balancer_without_a_cloud() {
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
         possible steps:
           by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed; check afterwards, outside of the cluster: load balancer a1b2c3.elb.example.com
+          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed; check afterwards, outside of the cluster: load balancer a1b2c3.elb.example.com (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -34,8 +34,7 @@ fn s10_a_load_balancer_without_a_cloud() {
     namespace/s10 is deleted
     --- stderr
     taking step strip: service s10/lb: remove service.kubernetes.io/load-balancer-cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     Warning: service s10/lb leaves resources outside of the cluster, and no controller removes them: load balancer a1b2c3.elb.example.com
     --- exit Some(0)
     ");
@@ -62,11 +61,11 @@ fn s11_an_attachment_whose_driver_is_gone() {
     --- stderr
     volumeattachment.storage.k8s.io/s11 has been Terminating for TIME: 1 cause holds it
     * volumeattachment.storage.k8s.io/s11 waits for csi-attacher sidecar of the CSI driver to remove its finalizer external-attacher/ebs-csi-aws-com
-        csi-attacher sidecar of the CSI driver: dead (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller)
+        csi-attacher sidecar of the CSI driver: state unknown (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller: it is uninstalled, or does not run in a pod)
         the finalizer ensures that the disk is detached from the node before the VolumeAttachment is deleted
         possible steps:
-          by hand     before the controller runs: check that the node no longer writes to the disk; start the controller; if the finalizer stays: its status.detachError names the cause; if the controller no longer exists: save the data that you still need, then remove the finalizer
-          strip       [loses data] remove this finalizer; the disk can stay attached to the old node while a second node writes to it
+          by hand     before the controller runs: check that the node no longer writes to the disk; start the controller; if the finalizer stays: check in the storage system whether the disk is still attached, and read the log of the CSI driver; if the controller no longer exists: save the data that you still need, then remove the finalizer
+          strip       [loses data] remove this finalizer; the disk can stay attached to the old node while a second node writes to it (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this loses data
     --- exit Some(0)
@@ -76,11 +75,11 @@ fn s11_an_attachment_whose_driver_is_gone() {
     --- stderr
     persistentvolume/s11 has been Terminating for TIME: 1 cause holds it
     * persistentvolume/s11 waits for csi-attacher sidecar of the CSI driver to remove its finalizer external-attacher/ebs-csi-aws-com
-        csi-attacher sidecar of the CSI driver: dead (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller)
+        csi-attacher sidecar of the CSI driver: state unknown (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller: it is uninstalled, or does not run in a pod)
         the finalizer ensures that the PersistentVolume exists while a VolumeAttachment needs it to detach the disk
         possible steps:
           by hand     start the controller; if the finalizer stays: wait until no pod uses the volume, and check status.detachError of its VolumeAttachment; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume
+          strip       [leaves resources outside of the cluster] remove this finalizer; the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -99,11 +98,11 @@ fn a_controller_that_runs_outside_of_the_cluster() {
     --- stderr
     namespace/outside has been Terminating for TIME: 1 cause holds it
     * ingress.networking.k8s.io outside/web waits for GKE ingress controller, run by Google to remove its finalizer networking.gke.io/ingress-finalizer
-        GKE ingress controller, run by Google: state unknown (it runs outside of the cluster)
+        GKE ingress controller, run by Google: state unknown (it does not run in a pod of this cluster)
         the finalizer ensures that the load balancer in Google Cloud is deleted before the Ingress
         possible steps:
           by hand     check that the controller runs; if the finalizer stays: read the error in the GarbageCollection events of the Ingress; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer in Google Cloud can stay and be billed
+          strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer in Google Cloud can stay and be billed (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -159,12 +158,12 @@ fn s21_a_node_whose_autoscaler_is_gone() {
     --- stderr
     node/s21 has been Terminating for TIME: 1 cause holds it
     * node/s21 waits for karpenter to remove its finalizer karpenter.sh/termination
-        karpenter: dead (no workload in this cluster is named *karpenter* (usually in kube-system, karpenter))
+        karpenter: state unknown (no workload in this cluster is named *karpenter* (usually in kube-system, karpenter): it is uninstalled, or does not run in a pod)
         the finalizer ensures that the node is drained and its machine is terminated before the object is deleted
         Event from node-controller TIME ago: RegisteredNode: Node s21 event: Registered Node s21 in Controller
         possible steps:
           by hand     start the controller; if the finalizer stays: check which pods block its drain; EKS and AKS can run karpenter outside of the cluster; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; the machine can keep running and be billed until its NodeClaim is deleted
+          strip       [leaves resources outside of the cluster] remove this finalizer; the machine can keep running and be billed until its NodeClaim is deleted (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
@@ -198,7 +197,7 @@ fn s35_a_dependent_outside_of_the_namespace() {
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: namespace/s35 is deleted in the foreground and waits for storageclass.storage.k8s.io/s35
     still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -225,7 +224,7 @@ fn an_ingress_whose_controller_was_uninstalled() {
     finalize(scene.cluster, &command)
         .expect(0)
         .says("ingress.k8s.aws/resources")
-        .says("saved in");
+        .says("are saved");
     assert!(
         scene
             .cluster

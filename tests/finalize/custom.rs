@@ -59,8 +59,7 @@ fn s07_a_conversion_webhook_that_is_gone() {
     namespace/s07 is deleted
     --- stderr
     taking step narrow: delete gizmo.s07.example.com g through version v1, which needs no conversion
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert_eq!(scene.cluster.get(KIND, "", &name).unwrap()["spec"], before);
@@ -101,8 +100,7 @@ fn s28_a_stored_version_that_is_not_there_any_more() {
     namespace/s28 is deleted
     --- stderr
     taking step repair: add version v1alpha1 to relics.s28.example.com again, with storage: false
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     scene.cluster.delete(KIND, "", &name);
@@ -180,7 +178,7 @@ fn s08_a_definition_that_waits_for_its_objects() {
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com waits until its objects are deleted: widget.s08.example.com s08/w
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
@@ -228,8 +226,7 @@ fn s08c_a_definition_whose_objects_cannot_be_converted() {
     Warning: Error from server (InternalError): conversion webhook for s08c.example.com/v1, Kind=Kindgears failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
     taking step neutralise: set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
     taking step strip: gear.s08c.example.com s08c/g: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     "#);
     assert!(scene.cluster.get(KIND, "", &name).is_none());
@@ -269,7 +266,7 @@ fn s27_an_object_that_its_schema_does_not_allow() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");

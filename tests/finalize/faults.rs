@@ -215,7 +215,7 @@ fn names_with_control_characters() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip --namespace=named: this can leave objects behind
     --- exit Some(0)
     ");
@@ -224,8 +224,7 @@ fn names_with_control_characters() {
     role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f is deleted
     --- stderr
     taking step strip: role.rbac.authorization.k8s.io named/a b?c#d^[[31m,e=f: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     let other = kubectl(scene.cluster, &["get", "role", "a b", "-n", "named", "-o", "json"]);
@@ -294,7 +293,7 @@ fn a_kind_that_is_not_served_any_more() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     Warning: the API server does not respond; retrying: the API server no longer serves orders.unserved.example.com
     error: order.unserved.example.com unserved/o still exists after TIME; nothing was changed

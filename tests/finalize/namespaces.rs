@@ -22,7 +22,7 @@ fn s01_one_object_with_an_unknown_finalizer() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -32,8 +32,7 @@ fn s01_one_object_with_an_unknown_finalizer() {
     namespace/s01 is deleted
     --- stderr
     taking step strip: configmap s01/a: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
 }
@@ -52,13 +51,11 @@ fn s13_a_foreign_finalizer_on_the_namespace() {
     --- stderr
     namespace/s13 has been Terminating for TIME: 1 cause holds it
     * namespace/s13 waits for Rancher server, through its cluster agent to remove its finalizer controller.cattle.io/namespace-auth
-        Rancher server, through its cluster agent: dead (no workload in this cluster is named *rancher, cattle-cluster-agent (usually in cattle-system))
+        Rancher server, through its cluster agent: state unknown (no workload in this cluster is named *rancher, cattle-cluster-agent (usually in cattle-system): it is uninstalled, or does not run in a pod)
         the finalizer ensures that Rancher notices the deletion, and then removes the namespace from the cluster roles of its project
-        its status: NamespaceContentRemaining is False (ContentRemoved): All content successfully removed
-        its status: NamespaceFinalizersRemaining is False (ContentHasNoFinalizers): All content-preserving finalizers finished
         possible steps:
           by hand     start the controller; if the finalizer stays: check that the cluster is connected to Rancher; if the controller no longer exists: remove the finalizer
-          strip       remove this finalizer; the cluster roles of its project can still name the deleted namespace
+          strip       remove this finalizer; the cluster roles of its project can still name the deleted namespace (--force-up-to=strip)
       hint: the next step is 'strip': re-run with --force-up-to=strip to allow it
     --- exit Some(0)
     ");
@@ -67,6 +64,7 @@ fn s13_a_foreign_finalizer_on_the_namespace() {
 
 #[test]
 fn s03_pods_go_first() {
+    testsupport::needs!(33, "namespaces that delete their pods first");
     let scene = Scene::new("s03");
     scene.create(
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p", "finalizers": ["example.com/pod"]},
@@ -83,7 +81,7 @@ fn s03_pods_go_first() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
@@ -93,8 +91,7 @@ fn s03_pods_go_first() {
     --- stderr
     taking step strip: pod s03/p: remove example.com/pod
     taking step strip: configmap s03/untouched: remove example.com/later
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
 }
@@ -134,7 +131,7 @@ fn s12_the_deepest_dependent_is_the_one_that_holds() {
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: configmap s12/owner is deleted in the foreground and waits for configmap s12/child
       hint: as a last resort, re-run with --force-up-to=strip --namespace=s12: this can leave objects behind
     --- exit Some(0)
@@ -157,7 +154,7 @@ fn s14_a_finalizer_in_the_spec_of_the_namespace() {
     namespace/s14 has been Terminating for TIME: 1 cause holds it
     * spec.finalizers of the namespace contains example.com/origin, which the namespace controller does not remove
         possible steps:
-          strip       [can leave objects behind] remove example.com/origin from spec.finalizers
+          strip       [can leave objects behind] remove example.com/origin from spec.finalizers (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -165,8 +162,7 @@ fn s14_a_finalizer_in_the_spec_of_the_namespace() {
     namespace/s14 is deleted
     --- stderr
     taking step strip: remove example.com/origin from spec.finalizers
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
 }
@@ -209,8 +205,7 @@ fn s15_a_zombie_is_deleted_once_more() {
     taking step narrow: delete configmap live, because the namespace controller does not
     taking step narrow: delete serviceaccount default, because the namespace controller does not
     taking step narrow: delete the namespace again: the API server then removes it immediately
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert!(scene.cluster.list("v1/ConfigMap", "s15", "").is_empty());

@@ -87,8 +87,7 @@ fn s09_a_volume_that_a_pod_uses() {
     persistentvolume/s09 is deleted
     --- stderr
     taking step evict-user: evict pod s09/user; no controller re-creates it, so finalize saves it first
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert!(cluster.get("v1/PersistentVolumeClaim", "s09", "data").is_none());
@@ -97,6 +96,7 @@ fn s09_a_volume_that_a_pod_uses() {
 /// finalize names the Service that uses the range. The range is deleted after the Service.
 #[test]
 fn s23_a_range_of_addresses_that_a_service_uses() {
+    testsupport::needs!(33, "ServiceCIDRs");
     let scene = Scene::new("s23");
     let cluster = scene.cluster;
     cluster.create(
@@ -132,6 +132,7 @@ fn s23_a_range_of_addresses_that_a_service_uses() {
 
 #[test]
 fn s23_attributes_of_a_volume_that_a_claim_has() {
+    testsupport::needs!(34, "VolumeAttributesClasses");
     let scene = Scene::new("s23-class");
     let cluster = scene.cluster;
     cluster.create(
@@ -163,6 +164,7 @@ fn s23_attributes_of_a_volume_that_a_claim_has() {
 
 #[test]
 fn s23_a_device_that_is_reserved_for_a_pod() {
+    testsupport::needs!(34, "ResourceClaims");
     let scene = Scene::new("s23-device");
     let cluster = scene.cluster;
     scene.create(

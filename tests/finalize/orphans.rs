@@ -77,8 +77,7 @@ fn s16_an_orphan_that_is_being_deleted() {
     1 object in namespace s16, which does not exist: configmap s16/a
     namespace/s16 re-created; deleting it
     taking step strip: configmap s16/a: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert!(scene.is_gone());
@@ -133,19 +132,17 @@ fn one_of_two_that_is_still_held() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     namespace/two-later is deleted
     --- stderr
     3 objects in namespace two-held, which does not exist: configmap two-held/a, configmap two-held/kube-root-ca.crt, serviceaccount two-held/default
     3 objects in namespace two-later, which does not exist: configmap two-later/a, configmap two-later/kube-root-ca.crt, serviceaccount two-later/default
     namespace/two-held re-created; deleting it
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     error: namespace/two-held is still held
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     namespace/two-later re-created; deleting it
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(4)
     ");
     assert!(free.is_gone() && !held.is_gone());

@@ -25,7 +25,7 @@ fn plan_that_is_applied_later() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     1 step written to TMP/plan.json; apply the plan with: kubectl finalize --apply=TMP/plan.json --force-up-to=strip
     --- exit Some(0)
     ");
@@ -39,7 +39,7 @@ fn plan_that_is_applied_later() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     Warning: TMP/none.json has no steps, because none is allowed; re-run with --force-up-to to allow more
     --- exit Some(0)
     ");
@@ -59,7 +59,7 @@ fn plan_that_is_applied_later() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     taking step strip: configmap plan/a: remove example.com/cleanup (dry run)
       hint: a plan allows no force by itself: 'kubectl finalize --dry-run=client --apply=TMP/plan.json --timeout=TIME --force-up-to=strip --yes'
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -106,11 +106,10 @@ fn plan_does_not_reach_further_than_it_was_made() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     taking step strip: configmap plan-narrow/a: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     error: namespace/plan-narrow is still held
       hint: no step of the plan helps; re-run without --apply to see all steps
     --- exit Some(4)
@@ -224,14 +223,14 @@ fn tried_by_the_server() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     taking step strip: configmap tried/a: remove example.com/cleanup (server dry run)
     --- exit Some(0)
     ");
     for how in ["client", "server"] {
         let dry = format!("--dry-run={how}");
         let ran = scene.finalize(&["--force-up-to=strip", &dry, "-o", "json"]).expect(0);
-        assert!(!ran.stderr.contains("--force-up-to"), "{}", ran.text());
+        assert!(!ran.stderr.contains("re-run with"), "{}", ran.text());
         let document: Value = serde_json::from_str(&ran.stdout).unwrap();
         let (step, remedies) = (&document["steps"][0], &document["causes"][0]["remedies"]);
         assert_eq!(
@@ -261,7 +260,7 @@ fn tried_by_the_server() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     1 step written to TMP/plan.json; apply the plan with: kubectl finalize --apply=TMP/plan.json --force-up-to=strip
     taking step strip: configmap tried/a: remove example.com/cleanup (server dry run)
     --- exit Some(0)
@@ -278,7 +277,7 @@ fn tried_by_the_server() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     namespace/tried has been Terminating for TIME: 1 cause holds it
     * configmap tried/a waits for an unknown controller to remove its finalizer example.com/cleanup
@@ -286,7 +285,7 @@ fn tried_by_the_server() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     error: namespace/tried is still held; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(4)
@@ -316,7 +315,7 @@ fn nothing_is_stripped_at_once() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     error: configmap at-once/a still exists after TIME; nothing was changed
       hint: re-run with a longer --timeout

@@ -20,11 +20,20 @@ fn stranded(scene: &Scene) -> String {
 
 #[test]
 fn s04_a_pod_whose_kubelet_is_silent() {
+    testsupport::needs!(28, "the out-of-service taint");
     let scene = Scene::new("s04");
     scene.config_map("untouched", &[]);
     let node = stranded(&scene);
     scene.delete();
-    assert_run!(scene.diagnosed("silent-kubelet"), @"
+    let without_the_rest = |text: String| {
+        let rest = |line: &&str| line.starts_with("still to be deleted by the namespace controller");
+        // Since 1.33, the other objects wait for the pods.
+        assert!(text.lines().any(|line| rest(&line)) || testsupport::kube_minor() < 33);
+        text.split_inclusive('\n')
+            .filter(|line| !rest(line))
+            .collect::<String>()
+    };
+    assert_text!(without_the_rest(scene.diagnosed("silent-kubelet").text()), @"
     --- stderr
     namespace/s04 has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/s04-node has not confirmed that its pods have stopped
@@ -33,13 +42,13 @@ fn s04_a_pod_whose_kubelet_is_silent() {
         possible steps:
           by hand     repair node/s04-node, so that its kubelet reports again
           repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
-    still to be deleted by the namespace controller: SOME objects
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=repair --powered-off=s04-node: this loses data
     --- exit Some(0)
     ");
     // Only the user knows whether the machine is powered off.
-    assert_steps!(scene.finalize(&["--force-up-to=finalize"]).expect(4), @"
+    let held = scene.finalize(&["--force-up-to=finalize"]).expect(4);
+    assert_text!(without_the_rest(crate::snapshot::steps(&held)), @"
     namespace/s04 has been Terminating for TIME: 1 cause holds it
     * the kubelet of node/s04-node has not confirmed that its pods have stopped
         the kubelet of node/s04-node: dead (it has never reported, it has no Lease)
@@ -47,7 +56,6 @@ fn s04_a_pod_whose_kubelet_is_silent() {
         possible steps:
           by hand     repair node/s04-node, so that its kubelet reports again
           repair      [loses data] taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
-    still to be deleted by the namespace controller: SOME objects
     --- stderr
     error: namespace/s04 is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
@@ -60,8 +68,7 @@ fn s04_a_pod_whose_kubelet_is_silent() {
     --- stderr
     taking step repair: taint node/s04-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (s04) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=s04-node)
     node/s04-node untainted
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     let after = scene.cluster.get("v1/Node", "", &node).unwrap();
@@ -79,6 +86,7 @@ fn s04_a_pod_whose_kubelet_is_silent() {
 /// A pod with a finalizer blocks the deletion of a load balancer. The second cause appears after the first is fixed.
 #[test]
 fn s45_one_hold_after_the_other() {
+    testsupport::needs!(33, "namespaces that delete their pods first");
     let scene = Scene::new("s45");
     scene.create(
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p", "finalizers": ["example.com/cleanup"]},
@@ -95,7 +103,7 @@ fn s45_one_hold_after_the_other() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
@@ -105,8 +113,7 @@ fn s45_one_hold_after_the_other() {
     --- stderr
     taking step strip: pod s45/p: remove example.com/cleanup
     taking step strip: service s45/lb: remove service.kubernetes.io/load-balancer-cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
 }
@@ -124,17 +131,19 @@ fn s53_pods_of_a_deployment_that_have_a_finalizer() {
         (scene.cluster.list("v1/Pod", "s53", "").len() == 3).then_some(())
     });
     scene.delete();
-    assert_run!(scene.finalize(&["--dry-run=client"]).expect(0), @"
+    let shown = scene.finalize(&["--dry-run=client"]).expect(0);
+    scene.mended(&["--force-up-to=strip"]);
+    testsupport::needs!(33, "namespaces that delete their pods first");
+    assert_run!(shown, @"
     --- stderr
     namespace/s53 has been Terminating for TIME: 1 cause holds it
     * 3 objects wait for an unknown controller to remove their finalizer example.com/cleanup: pod s53/web-HASH, pod s53/web-HASH, pod s53/web-HASH
         finalizer owner unknown
         hint: according to managedFields, kube-controller-manager added the finalizer TIME ago, but does not remove it
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object)
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (for each object) (--force-up-to=strip)
     still to be deleted by the namespace controller: SOME objects
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    scene.mended(&["--force-up-to=strip"]);
 }

@@ -56,7 +56,7 @@ fn preflight_names_what_would_hold_it() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     * the kubelet of node/pre-held-node has not confirmed that its pods have stopped
         the kubelet of node/pre-held-node: dead (it has never reported, it has no Lease)
         blocks the deletion of pod pre-held/stranded

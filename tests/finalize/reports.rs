@@ -4,6 +4,8 @@
 mod alive;
 #[path = "reports/bypass.rs"]
 mod bypass;
+#[path = "reports/chains.rs"]
+mod chains;
 #[path = "reports/circles.rs"]
 mod circles;
 #[path = "reports/denials.rs"]
@@ -14,6 +16,8 @@ mod elsewhere;
 pub mod gates;
 #[path = "reports/graces.rs"]
 mod graces;
+#[path = "reports/leases.rs"]
+mod leases;
 #[path = "reports/off.rs"]
 mod off;
 #[path = "reports/ownership.rs"]

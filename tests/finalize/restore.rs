@@ -259,7 +259,7 @@ fn r53_nothing_is_saved_below_a_folder_of_others() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     taking step strip: configmap open-state/a: remove example.com/cleanup
     Warning: cannot save backups in SAVED: TMP is writable by all users (mode 0777); set XDG_STATE_HOME to a folder that only you can write to

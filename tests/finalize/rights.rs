@@ -37,7 +37,7 @@ fn rights_to_look() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look) (--force-up-to=strip)
       hint: you are not allowed to patch configmaps in namespace rbac-look; ask for the ClusterRole kubectl-finalize-mend
     --- exit Some(0)
     ");
@@ -49,7 +49,7 @@ fn rights_to_look() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look)
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (you are not allowed to patch configmaps in namespace rbac-look) (--force-up-to=strip)
     --- stderr
     error: namespace/rbac-look is still held; nothing was changed
       hint: you are not allowed to patch configmaps in namespace rbac-look; ask for the ClusterRole kubectl-finalize-mend
@@ -148,7 +148,7 @@ fn rights_that_hide_who_uses_a_claim() {
         the finalizer ensures that a claim exists while a scheduled pod uses it, even a completed pod
         possible steps:
           by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
-          strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it
+          strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it (--force-up-to=strip --even-if-alive)
       hint: ask for the ClusterRole kubectl-finalize-look: finalize cannot check whether the controller is alive
     --- exit Some(0)
     "#);
@@ -160,7 +160,7 @@ fn rights_that_hide_who_uses_a_claim() {
         the finalizer ensures that a claim exists while a scheduled pod uses it, even a completed pod
         possible steps:
           by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
-          strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it
+          strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it (--force-up-to=strip --even-if-alive)
     --- stderr
     error: persistentvolumeclaim blind/data is still held; nothing was changed
       hint: ask for the ClusterRole kubectl-finalize-look: finalize cannot check whether the controller is alive
@@ -211,6 +211,7 @@ fn rights_to_change_what_may_not_be_listed() {
       hint: check the control plane and its network first, or re-run without --powered-off
     --- exit Some(3)
     "#);
+    testsupport::needs!(28, "the out-of-service taint");
     rules.push(Rule::allow("list", "nodes"));
     let ran = pod("unlisted-user", &rules).expect(0);
     assert_steps!(ran, @"
@@ -218,8 +219,7 @@ fn rights_to_change_what_may_not_be_listed() {
     --- stderr
     taking step repair: taint node/unlisted-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (unlisted) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=unlisted-node)
     node/unlisted-node untainted
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     // For a user who cannot read the UID of the cluster, the folder has the address of the API server.

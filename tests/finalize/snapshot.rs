@@ -5,7 +5,7 @@ use crate::kit::Ran;
 /// Compares a text with a snapshot, without the parts that differ between runs.
 macro_rules! assert_text {
     ($text:expr, @$expected:literal) => {
-        insta::with_settings!({filters => crate::snapshot::filters()}, {
+        insta::with_settings!({filters => testsupport::with_older(crate::snapshot::filters())}, {
             insta::assert_snapshot!($text, @$expected);
         });
     };
@@ -32,7 +32,7 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
         (r"\bSAVED/[0-9]{3}-", "SAVED/NUMBER-"),
         (r"/(?:[-\w.]+/)*\.tmp\w{6}", "TMP"),
         (r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UID"),
-        (r"-[b-df-hj-np-tv-xz0-9]{8,10}-[b-df-hj-np-tv-xz0-9]{5}\b", "-HASH"),
+        (r"-[b-df-hj-np-tv-xz0-9]{6,10}-[b-df-hj-np-tv-xz0-9]{5}\b", "-HASH"),
         (r"\b(127\.0\.0\.1|localhost):[0-9]+", "$1:PORT"),
         (r"\b[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+Z", "DATE"),
         (r"\.go:[0-9]+", ".go:LINE"),

@@ -64,10 +64,12 @@ fn opens(format: &str) {
 
 #[test]
 fn plan_knowledge_and_backup_of_format_1() {
+    testsupport::needs!(21, "the label with the name of a namespace");
     opens("format-1");
 }
 
 #[test]
 fn plan_knowledge_and_backup_of_format_2() {
+    testsupport::needs!(30, "match conditions of webhooks");
     opens("format-2");
 }

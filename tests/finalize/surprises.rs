@@ -132,21 +132,7 @@ fn data_and_living_controllers_are_named() {
     let target = ["pvc/data", "-n", "shop"];
     let ran = typed_on(&cluster, &target, &["n"]).expect(3);
     ran.says("[loses data]. Do you want to continue?");
-    let retain = ran
-        .stderr
-        .split_once("first run 'kubectl ")
-        .unwrap()
-        .1
-        .lines()
-        .next()
-        .unwrap();
-    kubectl(
-        &cluster,
-        &retain
-            .split(' ')
-            .map(|word| word.trim_matches('\''))
-            .collect::<Vec<&str>>(),
-    );
+    cluster.paste(&ran.printed("kubectl patch")).expect(0);
     diagnosed(&cluster, &target, "in-use").says_nothing_of("loses data");
     let scratch = Shape::new().on("w").volume(json!({"name": "t", "emptyDir": {}}));
     ns.pod(
@@ -204,6 +190,7 @@ fn the_only_worker_fails() {
     run(&["pod/p", "--powered-off"])
         .expect(3)
         .says("--powered-off=w --confirm-off=w'");
+    testsupport::needs!(28, "the out-of-service taint");
     let mut plan = run(&["pod/p", "--powered-off", "--confirm-off=w", "--plan-out=/dev/stdout"])
         .expect(0)
         .json();

@@ -66,7 +66,7 @@ fn unknown_finalizer_of_an_operator_that_is_scaled_to_0() {
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
         possible steps:
           repair      scale deployment operated-operators/keeper to 1
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
@@ -94,8 +94,7 @@ fn unknown_finalizer_of_an_operator_that_is_scaled_to_0() {
     namespace/operated is deleted
     --- stderr
     taking step repair: scale deployment operated-operators/keeper to 1
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     deployment.apps operated-operators/keeper stays scaled to 1
     --- exit Some(0)
     ");
@@ -119,7 +118,7 @@ fn unknown_finalizer_with_a_group_in_its_name() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
@@ -148,7 +147,7 @@ fn unknown_finalizer_of_an_operator_that_is_not_ready() {
         hint: according to managedFields, a user added the finalizer with kubectl-create TIME ago
         possible steps:
           by hand     find out why the pods of deployment unready-operators/keeper are not Ready: 'kubectl describe deployment/keeper -n unready-operators'
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=unready: this can leave objects behind
     --- exit Some(0)
@@ -202,7 +201,7 @@ fn unknown_finalizer_of_one_who_writes_the_status() {
         hint: no workload or Lease is named order-robot
         hint: the OLM package shop installed the CRD; no workload runs in its namespace written-shop
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
@@ -245,7 +244,7 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
         hint: no workload or Lease is named order-keeper
         hint: the Helm release leased-shop/shop installed the CRD; no workload runs in its namespace leased-shop
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
     --- exit Some(0)
     ");
@@ -267,7 +266,7 @@ fn unknown_finalizer_with_a_lease_and_a_release() {
         hint: Lease leased/order-keeper was last renewed TIME ago
         hint: the Helm release leased-shop/shop installed the CRD; 1 workload runs in its namespace leased-shop
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip --namespace=leased: this can leave objects behind
     --- exit Some(0)
     ");
@@ -301,7 +300,7 @@ fn known_finalizer_of_a_controller_without_the_right() {
           by hand     scale deployment cattle-system/rancher to 1, after you have allowed it to change the object: 'kubectl scale deployment/rancher -n cattle-system --replicas=1'
           by hand     allow it to change configmaps in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-rancher-configmaps --verb=get,list,watch,update,patch --resource=configmaps', then 'kubectl create clusterrolebinding kubectl-finalize-rancher-configmaps --clusterrole=kubectl-finalize-rancher-configmaps --serviceaccount=cattle-system:rancher'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-rancher-configmaps'
           by hand     start the controller; if the finalizer stays: check its log, and the events of the object; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; what the controller deletes can stay, for example a cluster with its machines
+          strip       [leaves resources outside of the cluster] remove this finalizer; what the controller deletes can stay, for example a cluster with its machines (--force-up-to=strip)
     --- stderr
     error: namespace/named-after is still held; nothing was changed
       hint: try the steps marked 'by hand' above first

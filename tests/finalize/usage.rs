@@ -257,24 +257,24 @@ fn the_short_help() {
     insta::assert_snapshot!(offline(&["-h"]).text(), @"
     Show why an object is not deleted, and fix that with the least force
 
-    Usage: kubectl finalize KIND NAME | COMMAND [flags]
+    Usage: kubectl finalize KIND NAME | preflight ns NAME | orphans | COMMAND
 
     Examples:
-      kubectl finalize ns stuck           # show the causes, ask, fix them
-      kubectl finalize pvc/data -n shop   # the same for any other object
-      kubectl finalize scan               # find everything that is stuck
-      kubectl finalize preflight ns shop  # check before you delete it
-      kubectl finalize orphans            # find objects without a namespace
-      kubectl finalize restore DIR        # restore what a run has changed
-      kubectl finalize explain --list     # list the known finalizers
+      kubectl finalize ns stuck                # show the causes, ask, fix them
+      kubectl finalize pvc/data -n shop -w     # any other object; only watch
+      kubectl finalize pod db-0 --powered-off  # confirm that its machine is off
+      kubectl finalize scan                    # find everything that is stuck
+      kubectl finalize restore DIR             # restore what a run has changed
+      kubectl finalize explain --list          # list the known finalizers
 
-    Common flags:
-          --force-up-to=FORCE   Maximum force: wait, repair, evict-user, narrow,
-                                neutralise, strip (removes finalizers), finalize
-          --powered-off=NODE    Confirm that the machine of this node is off
-      -w, --watch               Change nothing, and wait for the deletion
-          --timeout=DURATION    Time limit for the whole run
-      -n, --namespace=NAME      Namespace of the object
+    --force-up-to=LEVEL allows the steps up to this level, without questions:
+      wait         only wait, and make the controller try again
+      repair       start a stopped controller; taint a node that is powered off
+      evict-user   evict the pod that uses the object
+      narrow       repeat a deletion; break a cycle of owners
+      neutralise   bypass a dead webhook until the run ends
+      strip        remove a finalizer, so that its cleanup never happens
+      finalize     remove a namespace without the content that cannot be listed
 
     Flags of all plugins:
           --dry-run=client      Show what would happen, and change nothing

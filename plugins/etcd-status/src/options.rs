@@ -49,10 +49,13 @@ impl Default for Options {
 
 /// Whether flags choose a cluster.
 pub fn names_a_cluster(kube: &KubeArgs) -> bool {
-    kube.kubeconfig.is_some()
+    kube.kubeconfig
+        .as_ref()
+        .is_some_and(|path| !path.as_os_str().is_empty())
         || [&kube.context, &kube.cluster, &kube.server]
             .into_iter()
-            .any(Option::is_some)
+            .flatten()
+            .any(|name| !name.is_empty())
 }
 
 /// How much an operation may do.

@@ -26,6 +26,8 @@ pub struct After<'a> {
     pub before: BTreeSet<Uid>,
     pub saving: Rc<RunBackup>,
     pub verb: Verb,
+    /// Whether the caller continues with the empty nodes.
+    pub has_step: bool,
 }
 
 impl After<'_> {
@@ -77,6 +79,9 @@ impl After<'_> {
             }
         }
         render::report::show(ui, state, ended.outcome, self.verb, &moves, complete);
+        if !self.has_step {
+            render::report::show_way_back(ui, state);
+        }
         render::preview::findings(ui, &left);
         Ok(exit)
     }

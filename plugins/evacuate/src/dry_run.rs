@@ -104,7 +104,7 @@ fn lines(ui: &Ui, options: &Options, facts: &Facts, preview: &Preview) {
     let suffix = options.dry_run.suffix();
     for node in &facts.targets {
         let already = if node.unschedulable { "already " } else { "" };
-        ui.data(&format!("node/{} {already}cordoned{suffix}", escape(&node.name)));
+        ui.prose(&format!("node/{} {already}cordoned{suffix}", escape(&node.name)));
     }
     let deletes = matches!(options.on_blocked, OnBlocked::DeleteAfter(_));
     for node in &preview.nodes {
@@ -113,15 +113,15 @@ fn lines(ui: &Ui, options: &Options, facts: &Facts, preview: &Preview) {
         for pod in preview.going().filter(|p| &p.node == node) {
             match (pod.when, pod.verb) {
                 (When::Blocked, Verb::Evict) if deletes => {
-                    ui.data(&format!("deleting pod {}{suffix}", escape(&render::short(&pod.pod))));
+                    ui.prose(&format!("deleting pod {}{suffix}", escape(&render::short(&pod.pod))));
                 }
                 (When::Blocked, Verb::Evict) => held += 1,
                 (When::AfterJob, _) => jobs += 1,
-                (_, Verb::Evict) => ui.data(&format!("evicting pod {}{suffix}", escape(&render::short(&pod.pod)))),
-                (_, Verb::Delete) => ui.data(&format!("pod/{} deleted{suffix}", escape(&pod.pod.name))),
+                (_, Verb::Evict) => ui.prose(&format!("evicting pod {}{suffix}", escape(&render::short(&pod.pod)))),
+                (_, Verb::Delete) => ui.prose(&format!("pod/{} deleted{suffix}", escape(&pod.pod.name))),
                 (_, Verb::Surge) => {
                     let how = ui.versioned("replaced", "surged");
-                    ui.data(&format!("pod/{} {how}{suffix}", escape(&pod.pod.name)));
+                    ui.prose(&format!("pod/{} {how}{suffix}", escape(&pod.pod.name)));
                 }
             }
         }
@@ -154,9 +154,9 @@ fn lines(ui: &Ui, options: &Options, facts: &Facts, preview: &Preview) {
         if held + jobs > 0 || is_stuck {
             continue;
         }
-        ui.data(&format!("node/{name} drained{suffix}"));
+        ui.prose(&format!("node/{name} drained{suffix}"));
         if options.delete {
-            ui.data(&format!("node {name:?} deleted{suffix}"));
+            ui.prose(&format!("node {name:?} deleted{suffix}"));
         }
     }
 }

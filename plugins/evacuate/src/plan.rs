@@ -98,7 +98,7 @@ impl Plan {
         let read = gathered(ui, connection, &options, &locks);
         let (facts, support) = time.within(READING, read).await?;
         let verb = match support {
-            access::Eviction::Served(_) if !options.disable_eviction => Verb::Evict,
+            Some(_) if !options.disable_eviction => Verb::Evict,
             _ => Verb::Delete,
         };
         let mut settings = settings(options, &facts, verb, me.run.clone(), time.base);
@@ -333,6 +333,7 @@ impl Plan {
             before: plan.before.clone(),
             saving: Rc::clone(&driver.saving),
             verb: settings.verb,
+            has_step: settings.has_step,
         };
         let mut state = State::new(plan, settings, time.base);
         // stdout has one document, or names, so no lines about progress.
@@ -374,12 +375,16 @@ async fn gathered(
     connection: &Connection,
     options: &Options,
     locks: &Locks,
-) -> Result<(Facts, access::Eviction)> {
+) -> Result<(Facts, Option<&'static str>)> {
     let support = async {
-        let server = greet(ui, connection).await;
-        access::eviction_support(connection, &server).await
+        let release = greet(ui, connection).await.release();
+        let version = connection.eviction_version(release).await;
+        Ok((release, version.map_err(|error| connection.explain(&error))?))
     };
-    let reading = try_join(gather::gather(connection, options, locks), support);
+    let reading = async {
+        let (facts, (release, support)) = try_join(gather::gather(connection, options, locks), support).await?;
+        Ok((Facts { release, ..facts }, support))
+    };
     let mut reading = std::pin::pin!(reading);
     let patience = Duration::from_secs(1);
     if let Ok(done) = tokio::time::timeout(patience, &mut reading).await {

@@ -104,7 +104,7 @@
   protects: "that the disk is detached from the node before the VolumeAttachment is deleted"
   stripped: "the disk can stay attached to the old node while a second node writes to it"
   first: "check that the node no longer writes to the disk"
-  right: "its status.detachError names the cause"
+  right: "check in the storage system whether the disk is still attached, and read the log of the CSI driver"
   risk: data
   source: https://github.com/kubernetes-csi/external-attacher/blob/master/pkg/controller/util.go
   symbol: markAsDetached

@@ -36,6 +36,8 @@ pub struct Context<'a> {
     pub skew: SignedDuration,
     /// The Kubernetes release of the server. Nothing if it is unknown.
     pub release: Option<Minor>,
+    /// The version of the server as it reports it.
+    pub version: String,
 }
 
 impl<'a> Context<'a> {
@@ -64,7 +66,8 @@ impl<'a> Context<'a> {
             knowledge,
             began,
             skew: server.skew,
-            release: server.version.map(|(_, release)| release),
+            release: server.release(),
+            version: server.version.map(|(text, _)| text).unwrap_or_default(),
         })
     }
 
@@ -81,6 +84,7 @@ impl<'a> Context<'a> {
     pub fn facts(&self, target: Key) -> Facts {
         Facts {
             release: self.release,
+            version: self.version.clone(),
             ..Facts::of(&self.discovery, target, self.skew)
         }
     }

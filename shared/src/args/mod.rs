@@ -14,6 +14,7 @@ pub use typos::{meant, parse, parse_from, parse_with_summary};
 
 use std::path::PathBuf;
 
+use clap::builder::{OsStringValueParser, TypedValueParser};
 use clap::{Arg, ArgAction};
 use clap_complete::engine::ArgValueCompleter;
 
@@ -24,7 +25,7 @@ use crate::complete;
 #[command(next_help_heading = "Cluster options")]
 pub struct KubeArgs {
     /// Use only this kubeconfig file
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_parser = path(), value_hint = clap::ValueHint::FilePath)]
     pub kubeconfig: Option<PathBuf>,
 
     /// Use this context of the kubeconfig instead of the current one
@@ -68,15 +69,15 @@ pub struct KubeArgs {
     pub impersonate_extra: Vec<(String, String)>,
 
     /// Verify the certificate of the API server with this CA (PEM)
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_parser = path(), value_hint = clap::ValueHint::FilePath)]
     pub certificate_authority: Option<PathBuf>,
 
     /// Authenticate with this client certificate (PEM)
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_parser = path(), value_hint = clap::ValueHint::FilePath)]
     pub client_certificate: Option<PathBuf>,
 
     /// Private key of the client certificate (PEM)
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    #[arg(long, value_name = "FILE", value_parser = path(), value_hint = clap::ValueHint::FilePath)]
     pub client_key: Option<PathBuf>,
 
     /// Do not verify the certificate of the API server. Attackers can then read and change all traffic
@@ -95,7 +96,7 @@ pub struct KubeArgs {
     pub request_timeout: Option<std::time::Duration>,
 
     /// Ignored, because the plugin caches nothing
-    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    #[arg(long, value_name = "DIR", value_parser = path(), value_hint = clap::ValueHint::DirPath)]
     pub cache_dir: Option<PathBuf>,
 
     /// Do not request compressed responses
@@ -160,6 +161,11 @@ pub fn switch(flag: Arg) -> Arg {
         .require_equals(true)
         .default_missing_value("true")
         .hide_default_value(true)
+}
+
+/// Also accepts an empty path: kubectl takes `--kubeconfig=` for an omitted flag.
+fn path() -> impl TypedValueParser<Value = PathBuf> {
+    OsStringValueParser::new().map(PathBuf::from)
 }
 
 fn parse_extra(text: &str) -> Result<(String, String), String> {

@@ -91,6 +91,9 @@ impl<K: DeserializeOwned> Decoded<K> {
             return Self::whole(object);
         }
         let parts: BTreeMap<Cow<'_, str>, &RawValue> = serde_json::from_str(text).unwrap_or_default();
+        if let Some(text) = without_beta_version(&parts) {
+            return Self::read(&text);
+        }
         let name = name(&parts);
         let salvaged = [
             (Lost::Status, without_status(&parts)),
@@ -154,6 +157,15 @@ fn with_nearer_dates<K: DeserializeOwned>(text: &str) -> Option<K> {
 }
 
 type Parts<'a> = BTreeMap<Cow<'a, str>, &'a RawValue>;
+
+/// The type of a stable version rejects any other `apiVersion`, but accepts none.
+fn without_beta_version(parts: &Parts<'_>) -> Option<String> {
+    let mut parts = parts.clone();
+    parts
+        .remove("apiVersion")
+        .filter(|version| super::served::is_beta(version.get().trim_matches('"')))?;
+    serde_json::to_string(&parts).ok()
+}
 
 fn without_status(parts: &Parts<'_>) -> Option<String> {
     let mut parts = parts.clone();

@@ -6,7 +6,8 @@
 //!
 //! [`session`] then sends every request. It adds credentials ([`credentials`], [`exec`]), limits time and size
 //! ([`bounds`]) and shows warnings of the server ([`warnings`]). [`managed`] removes `managedFields` from responses,
-//! and [`item`] decodes objects one by one. [`pace`] slows down watches that end immediately.
+//! and [`item`] decodes objects one by one. [`pace`] slows down watches that end immediately. [`served`]
+//! chooses the API versions of old servers.
 //!
 //! The loader and the HTTP stack of kube-rs differ from kubectl, so they are not used unchanged: missing files, unknown
 //! users, `NO_PROXY`, credentials without TLS, certificates, token files with a final line break, blocking credential
@@ -27,6 +28,7 @@ mod pace;
 mod pages;
 mod plain;
 mod proxy;
+mod served;
 mod server;
 mod session;
 mod shallow;
@@ -48,6 +50,7 @@ pub use kubeconfig::{Names, names};
 pub use log::log_to_stderr;
 pub use managed::ManagedFields;
 pub use pages::{fewer, pages};
+pub use served::Feature;
 pub use server::Server;
 pub use shallow::{Shallow, TOO_DEEP};
 pub use update::{TRIES, Write, update};
@@ -152,6 +155,7 @@ pub struct Connection {
     /// The program.
     pub agent: Agent,
     warnings: Arc<warnings::Warnings>,
+    versions: Arc<served::Versions>,
 }
 
 impl Connection {
@@ -221,7 +225,8 @@ async fn open(
     let tls = tls::Settings::read(&choice)?;
     let config = config::build(&choice, &proxies, &agent.user_agent())?;
     let server = config::shown(&config.cluster_url);
-    let client = session::open(config, tls, &choice, options, managed_fields, ui).await;
+    let versions: Arc<served::Versions> = Arc::default();
+    let client = session::open(config, tls, &choice, options, managed_fields, Arc::clone(&versions), ui).await;
     let client = client.map_err(|error| config::explain(&error, &server))?;
     Ok(Connection {
         client,
@@ -234,6 +239,7 @@ async fn open(
             .or(Some(choice.user_name))
             .filter(|name| !name.is_empty()),
         agent: *agent,
+        versions,
         warnings: Arc::new(warnings::Warnings::new(ui.clone())),
     })
 }

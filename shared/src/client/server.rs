@@ -103,6 +103,11 @@ fn plain(version: &str) -> String {
 }
 
 impl Server {
+    /// Its minor release, if it is known.
+    pub fn release(&self) -> Option<Minor> {
+        self.version.as_ref().map(|(_, minor)| *minor)
+    }
+
     /// Whether it is this release or a later one. False if the version is unknown.
     pub fn is_at_least(&self, major: u32, minor: u32) -> bool {
         let wanted = Minor::of(major, minor);
@@ -142,8 +147,8 @@ mod tests {
     fn a_server_outside_of_the_range_is_named() {
         let (first, last) = about::KUBERNETES.into_inner();
         let warning =
-            format!("the server runs Kubernetes v1.20.0, but kubectl-x is only tested with {first} to {last}");
-        assert_eq!(said("1", "20"), Some(warning));
+            format!("the server runs Kubernetes v1.19.0, but kubectl-x is only tested with {first} to {last}");
+        assert_eq!(said("1", "19"), Some(warning));
         assert!(said("2", "0").is_some());
     }
 
@@ -170,7 +175,7 @@ mod tests {
         // As in hosted clusters.
         assert_eq!(said("1", "36+"), None);
         assert_eq!(said("1", "36-gke.1"), None);
-        assert!(said("1", "20-gke.1").is_some());
+        assert!(said("1", "19-gke.1").is_some());
         assert_eq!(said("", ""), None);
     }
 }

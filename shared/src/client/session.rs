@@ -18,6 +18,7 @@ use super::credentials::{Credentials, Current, Identity};
 use super::managed::{ManagedFields, Trimmed};
 use super::pace::Pace;
 use super::proxy::hide_password;
+use super::served::Versions;
 use super::tls::Settings;
 use super::transport::{self, Received};
 use super::warnings::Warnings;
@@ -37,6 +38,7 @@ pub(super) async fn open(
     choice: &Choice,
     options: Options,
     managed_fields: ManagedFields,
+    versions: Arc<Versions>,
     ui: &Ui,
 ) -> kube::Result<Client> {
     let credentials = Credentials::take(&mut config.auth_info, &choice.cluster, options.interactive);
@@ -56,8 +58,8 @@ pub(super) async fn open(
     session.transport(&current).await?;
     let session = Arc::new(session);
     let service = tower::service_fn(move |request: Request<Body>| {
-        let session = Arc::clone(&session);
-        async move { session.carry(request).await }
+        let (session, versions) = (Arc::clone(&session), Arc::clone(&versions));
+        async move { versions.route(request, |request| session.carry(request)).await }
     });
     Ok(Client::new(service, namespace))
 }

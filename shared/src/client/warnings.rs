@@ -24,7 +24,10 @@ impl Warnings {
     pub(super) fn show(&self, headers: &HeaderMap) {
         for value in headers.get_all(http::header::WARNING) {
             for text in parse(&String::from_utf8_lossy(value.as_bytes())) {
-                self.say(&text);
+                match is_about_a_beta(&text) {
+                    true => tracing::debug!("{}", escape(&text)),
+                    false => self.say(&text),
+                }
             }
         }
     }
@@ -36,6 +39,11 @@ impl Warnings {
             self.ui.warning(&escape(text));
         }
     }
+}
+
+/// Whether it announces the end of a built-in API version. The plugins choose the versions, so the user cannot act on it.
+fn is_about_a_beta(text: &str) -> bool {
+    text.contains(" is deprecated in v1.") && text.contains(", unavailable in v1.")
 }
 
 /// The texts in one header: `299 - "text"`, optionally with a date, or several separated by commas. Only code 299 is

@@ -54,6 +54,8 @@ impl Invocation {
             let values: Vec<String> = values.map(|value| value.to_string_lossy().into_owned()).collect();
             match arg.get_long() {
                 None => invocation.words.extend(values),
+                Some("kubeconfig") if values == [""] => {}
+
                 Some(name) if values.is_empty() => invocation.flags.push(format!("--{name}")),
                 Some(name) => invocation
                     .flags

@@ -36,6 +36,7 @@ fn b28_replacements_are_waited_for() {
     pod/web-HASH evicted
     --- stderr
     b28-a: drained in TIME; 2 pods gone: 2 to b28-b
+      hint: after the maintenance, run 'kubectl evacuate b28-a --uncordon'
     --- exit Some(0)
     ");
 }
@@ -190,6 +191,9 @@ fn b31_rights_that_are_only_nice_to_have_are_named_and_not_needed() {
         "list persistentvolumes",
         "list volumeattachments.storage.k8s.io",
         "watch volumeattachments.storage.k8s.io",
+        "list endpointslices.discovery.k8s.io",
+        "list apiservices.apiregistration.k8s.io",
+        "list customresourcedefinitions.apiextensions.k8s.io",
         "patch nodes/status",
         "create events",
         "get leases.coordination.k8s.io",
@@ -203,11 +207,13 @@ fn b31_rights_that_are_only_nice_to_have_are_named_and_not_needed() {
     let mark = cluster.audit().mark();
     let ran = run(command_with(cluster, &config, &[&a])).expect(0);
     assert_text!(sorted(&ran.stderr).join("\n"), @"
+      hint: after the maintenance, run 'kubectl evacuate b31-a --uncordon'
     Warning: cannot create Events: not allowed
+    Warning: cannot list endpointslices.discovery.k8s.io, so evacuate may evict the last backend of a webhook or an API: not allowed
     Warning: cannot list nodes, so evacuate cannot determine whether the pods fit on other nodes: not allowed
     Warning: cannot list poddisruptionbudgets.policy, so evacuate learns what budgets allow only from the server's responses: not allowed
     Warning: cannot list statefulsets.apps, so evacuate assumes that their pods are re-created: not allowed
-    Warning: cannot list validatingwebhookconfigurations.admissionregistration.k8s.io, so evacuate does not check webhooks that intercept evictions: not allowed
+    Warning: cannot list validatingwebhookconfigurations.admissionregistration.k8s.io, so evacuate does not check webhooks that review evictions or new pods: not allowed
     Warning: cannot set the node conditions DrainInProgress and Drained: not allowed
     Warning: cannot watch nodes, so evacuate does not notice when another user uncordons or deletes one
     Warning: cannot watch pods, so evacuate lists them every 2s
@@ -242,6 +248,7 @@ fn b31_a_watch_that_is_not_allowed_is_replaced_by_lists() {
     --- stderr
     Warning: cannot watch pods, so evacuate lists them every 2s
     b31w-a: drained in TIME; 1 pod gone: 1 to b31w-b
+      hint: after the maintenance, run 'kubectl evacuate b31w-a --uncordon'
     --- exit Some(0)
     ");
     assert!(living(&ns).contains_key("web-0"));

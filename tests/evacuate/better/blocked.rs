@@ -80,6 +80,7 @@ fn b04_names_the_blocking_budget() {
       hint: evacuate waits until the budget allows it
     Warning: budget b04/web blocks the eviction of b04/web-0: it needs 2 healthy pods and has 2; not Ready: late-0
     b04-a: drained in TIME; 2 pods gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate b04-a --uncordon'
     --- exit Some(0)
     ");
     assert_eq!(ns.pods_on(&a), [""; 0]);
@@ -158,6 +159,7 @@ fn b07_two_budgets_on_one_pod_are_explained_and_the_others_go_on() {
 
 #[test]
 fn b08_a_denied_eviction_is_tried_again_until_the_deadline() {
+    testsupport::needs!(30, "admission policies");
     let cluster = Cluster::shared();
     let ns = cluster.namespace("b08");
     let [a, _b] = ns.nodes(["a", "b"]);

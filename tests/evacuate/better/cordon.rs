@@ -33,6 +33,7 @@ fn b01_without_the_right_to_cordon_nothing_is_evicted() {
 
 #[test]
 fn b01_a_denied_cordon_ends_the_run_and_the_others_are_taken_back() {
+    testsupport::needs!(30, "admission policies");
     let cluster = Cluster::shared();
     let ns = cluster.namespace("b01p");
     let [a, b, c] = ns.nodes(["a", "b", "c"]);
@@ -87,6 +88,7 @@ fn b19_a_refused_preflight_writes_nothing() {
       cause: cannot delete Pods with local storage (use --delete-emptydir-data to override): b19/data-0
       cause: cannot delete Pods that declare no controller (use --force to override): b19/bare
       cause: budget b19/web (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (b19/web-0)
+      hint: with --delete-emptydir-data, the data in their emptyDir volumes is lost
       hint: change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
     --- exit Some(3)
     ");
@@ -147,6 +149,7 @@ fn b26_a_second_run_refuses_while_the_first_is_alive_and_takes_over_when_it_is_d
     Warning: deleting Pods that declare no controller: b26/slow
     Warning: node/b26-a: taking over from another run (run RUN, pid PID, started TIME ago, last seen TIME ago), which has ended
     b26-a: drained in TIME; 1 pod gone: 1 without a replacement
+      hint: after the maintenance, run 'kubectl evacuate b26-a --uncordon'
     --- exit Some(0)
     ");
     assert!(is_cordoned(cluster, &a) && !is_locked(cluster, &a));

@@ -60,9 +60,10 @@ fn b12_the_deadline_is_exact_and_one_for_all_nodes() {
     NODE   REMAINING POD   STATE   REASON
     b12-b   b12/second   Terminating   TIME of grace left
     error: --timeout expired
-    Note: the backup in SAVED has 1 deleted object: b12/first
+      hint: after the maintenance, run 'kubectl evacuate b12-a --uncordon'
+    Note: the backup has 1 deleted object: b12/first
       hint: 'kubectl apply -f SAVED' restores it
-    Note: the backup in SAVED has 1 Terminating object: b12/second
+    Note: the backup has 1 Terminating object: b12/second
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     ");
     let seconds = Duration::from_secs_f64(document["seconds"].as_f64().unwrap());

@@ -128,6 +128,7 @@ fn b10_a_pod_that_tolerates_the_cordon_comes_back_and_is_reported_once() {
     b10-a   b10/agent-HASH   Returned   it came back
     b10-a   b10/agent-HASH   Returned   it came back
     b10-a   b10/agent-HASH   Returned   it came back
+      hint: after the maintenance, run 'kubectl evacuate b10-a --uncordon'
     --- exit Some(0)
     ");
 }
@@ -154,6 +155,7 @@ fn b16_a_daemon_set_of_another_group_is_a_controller_like_any_other() {
     --- stderr
     Warning: ignoring DaemonSet-managed Pods: b16/real-HASH
     b16-a: drained in TIME; 1 pod gone: 1 without a replacement
+      hint: after the maintenance, run 'kubectl evacuate b16-a --uncordon'
     --- exit Some(0)
     ");
     let left = ns.pods_on(&a);
@@ -163,6 +165,7 @@ fn b16_a_daemon_set_of_another_group_is_a_controller_like_any_other() {
 /// Like pod-graceful-drain: it accepts the eviction as a dry run, and deletes the pod later.
 #[test]
 fn b20_accepted_but_not_terminating_yet() {
+    testsupport::needs!(36, "mutating admission policies");
     let cluster = Cluster::shared();
     let ns = cluster.namespace("b20");
     let [a, _b] = ns.nodes(["a", "b"]);
@@ -209,6 +212,7 @@ fn b20_accepted_but_not_terminating_yet() {
     --- stderr
     Warning: pod b20/web-0: accepted, but not Terminating yet: an admission webhook may have intercepted the request
     b20-a: drained in TIME; 1 pod gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate b20-a --uncordon'
     --- exit Some(0)
     ");
     assert_eq!(

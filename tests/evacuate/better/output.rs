@@ -291,6 +291,7 @@ fn b25_yaml_says_what_json_says_and_a_refusal_is_a_document_too() {
 /// A policy whose message moves the cursor, reverses text and hides letters.
 #[test]
 fn r50_hidden_characters_are_escaped_in_every_form() {
+    testsupport::needs!(30, "admission policies");
     let cluster = Cluster::shared();
     let ns = cluster.namespace("r50");
     let [a, _b] = ns.nodes(["a", "b"]);

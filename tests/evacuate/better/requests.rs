@@ -77,6 +77,7 @@ fn b03_a_server_that_is_unavailable_is_asked_again() {
     --- stderr
     Warning: the API server is failing; retrying: etcdserver: request timed out
     b03u-a: drained in TIME; 2 pods gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate b03u-a --uncordon'
     --- exit Some(0)
     ");
     assert_eq!(gate.turned_away(), 6);
@@ -115,6 +116,7 @@ fn b06_a_429_without_a_cause_is_throttling_and_no_budget() {
     Warning: the API server is throttling requests (429); retrying in 1s
     Warning: the API server is throttling requests (429); retrying in 1s
     b06-a: drained in TIME; 2 pods gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate b06-a --uncordon'
     --- exit Some(0)
     ");
     assert_eq!(gate.turned_away(), 3);
@@ -123,7 +125,7 @@ fn b06_a_429_without_a_cause_is_throttling_and_no_budget() {
 }
 
 #[test]
-fn b15_110_pods_take_at_most_130_requests() {
+fn b15_110_pods_take_at_most_131_requests() {
     let cluster = Cluster::shared();
     let ns = cluster.namespace("b15");
     let [a, b] = ns.nodes(["a", "b"]);
@@ -141,7 +143,7 @@ fn b15_110_pods_take_at_most_130_requests() {
         .map(|r| (&r.verb, &r.uri))
         .collect();
     assert_eq!(requests.len() - shown.len(), 110, "one eviction for each pod");
-    assert!(shown.len() <= 20, "{} requests besides: {shown:#?}", shown.len());
+    assert!(shown.len() <= 21, "{} requests besides: {shown:#?}", shown.len());
     assert_eq!(ran.stdout.lines().filter(|l| l.ends_with(" evicted")).count(), 110);
     crate::scene::wait_all_on(&ns, &b, 110);
 }
@@ -207,7 +209,7 @@ fn a_server_that_was_not_tested_is_named_once() {
     let cluster = Cluster::shared();
     let ns = cluster.namespace("untested");
     let [a] = ns.nodes(["a"]);
-    let version = r#"{"major": "1", "minor": "20+", "gitVersion": "v1.20.7-eks-1"}"#;
+    let version = r#"{"major": "1", "minor": "18+", "gitVersion": "v1.18.7-eks-1"}"#;
     let asks = |head: &str| head.starts_with("GET /version ");
     let gate = Gate::before(cluster, usize::MAX, asks, "200 OK", "application/json", version);
     let runs = [&["--dry-run=client"][..], &[], &["--uncordon"]];
@@ -216,18 +218,19 @@ fn a_server_that_was_not_tested_is_named_once() {
     node/untested-a cordoned (dry run)
     node/untested-a drained (dry run)
     --- stderr
-    Warning: the server runs Kubernetes v1.20.7-eks-1, but kubectl-evacuate is only tested with 1.25 to 1.37
+    Warning: the server runs Kubernetes v1.18.7-eks-1, but kubectl-evacuate is only tested with 1.20 to 1.37
     node/untested-a: 0 pods leave
     --- exit Some(0)
     node/untested-a cordoned
     node/untested-a drained
     --- stderr
-    Warning: the server runs Kubernetes v1.20.7-eks-1, but kubectl-evacuate is only tested with 1.25 to 1.37
+    Warning: the server runs Kubernetes v1.18.7-eks-1, but kubectl-evacuate is only tested with 1.20 to 1.37
     untested-a: drained in TIME; 0 pods gone
+      hint: after the maintenance, run 'kubectl evacuate untested-a --uncordon'
     --- exit Some(0)
     node/untested-a uncordoned
     --- stderr
-    Warning: the server runs Kubernetes v1.20.7-eks-1, but kubectl-evacuate is only tested with 1.25 to 1.37
+    Warning: the server runs Kubernetes v1.18.7-eks-1, but kubectl-evacuate is only tested with 1.20 to 1.37
     node/untested-a: removed conditions DrainInProgress, Drained
     --- exit Some(0)
     ");

@@ -48,7 +48,8 @@ fn k12_naked_pod_forced() {
             --- stderr
             Warning: deleting Pods that declare no controller: k12-delete/naked
             k12-delete-a: drained in TIME; 1 pod gone: 1 without a replacement
-            Note: the backup in SAVED has 1 deleted object: k12-delete/naked
+              hint: after the maintenance, run 'kubectl evacuate k12-delete-a --uncordon'
+            Note: the backup has 1 deleted object: k12-delete/naked
               hint: 'kubectl apply -f SAVED' restores it
             --- exit Some(0)
             ");
@@ -63,12 +64,13 @@ fn k13_naked_pod_with_local_data() {
         let ran = row.evacuate(&["--force"]);
         row.assert_refused(&ran, &["naked"]);
         if row.how == How::Evict {
-            assert_run!(ran, @r#"
+            assert_run!(ran, @"
             --- stderr
             error: refused to evacuate k13-evict-a; nothing was changed
               cause: cannot delete Pods with local storage (use --delete-emptydir-data to override): k13-evict/naked
+              hint: with --delete-emptydir-data, the data in their emptyDir volumes is lost
             --- exit Some(3)
-            "#);
+            ");
         }
     });
 }
@@ -109,13 +111,14 @@ fn k16_empty_node() {
         );
         row.assert_drained(&ran, &[]);
         if row.how == How::Evict {
-            assert_run!(ran, @r#"
+            assert_run!(ran, @"
             node/k16-evict-a cordoned
             node/k16-evict-a drained
             --- stderr
             k16-evict-a: drained in TIME; 0 pods gone
+              hint: after the maintenance, run 'kubectl evacuate k16-evict-a --uncordon'
             --- exit Some(0)
-            "#);
+            ");
         }
     });
 }

@@ -18,15 +18,16 @@ fn k01_rc_managed_pod() {
         let ran = row.evacuate(&[]);
         row.assert_drained(&ran, &pods);
         if row.how == How::Evict {
-            assert_run!(ran, @r#"
+            assert_run!(ran, @"
             node/k01-evict-a cordoned
             evicting pod k01-evict/rc-HASH
             pod/rc-HASH evicted
             node/k01-evict-a drained
             --- stderr
             k01-evict-a: drained in TIME; 1 pod gone: 1 to k01-evict-b
+              hint: after the maintenance, run 'kubectl evacuate k01-evict-a --uncordon'
             --- exit Some(0)
-            "#);
+            ");
         }
     });
 }
@@ -116,7 +117,8 @@ fn k05_orphaned_daemonset_pod_forced() {
             --- stderr
             Warning: deleting Pods that declare no controller: k05-evict/ds-HASH
             k05-evict-a: drained in TIME; 1 pod gone: 1 without a replacement
-            Note: the backup in SAVED has 1 deleted object: k05-evict/ds-HASH
+              hint: after the maintenance, run 'kubectl evacuate k05-evict-a --uncordon'
+            Note: the backup has 1 deleted object: k05-evict/ds-HASH
               hint: 'kubectl apply -f SAVED' restores it
             --- exit Some(0)
             ");
@@ -142,14 +144,15 @@ fn k07_daemonset_pod_with_local_data() {
         let ran = row.evacuate(&["--ignore-daemonsets"]);
         row.assert_drained(&ran, &[]);
         if row.how == How::Evict {
-            assert_run!(ran, @r#"
+            assert_run!(ran, @"
             node/k07-evict-a cordoned
             node/k07-evict-a drained
             --- stderr
             Warning: ignoring DaemonSet-managed Pods: k07-evict/ds-HASH
             k07-evict-a: drained in TIME; 0 pods gone
+              hint: after the maintenance, run 'kubectl evacuate k07-evict-a --uncordon'
             --- exit Some(0)
-            "#);
+            ");
         }
     });
 }
@@ -170,6 +173,7 @@ fn k08_job_pod_with_local_data() {
             --- stderr
             error: refused to evacuate k08-evict-a; nothing was changed
               cause: cannot delete Pods with local storage (use --delete-emptydir-data to override): k08-evict/job-HASH
+              hint: with --delete-emptydir-data, the data in their emptyDir volumes is lost
             --- exit Some(3)
             ");
             assert_run!(wherever(&ran), @"
@@ -180,6 +184,7 @@ fn k08_job_pod_with_local_data() {
             --- stderr
             Warning: deleting Pods with local storage: k08-evict/job-HASH
             k08-evict-a: drained in TIME; 1 pod gone: WHERE
+              hint: after the maintenance, run 'kubectl evacuate k08-evict-a --uncordon'
             --- exit Some(0)
             ");
         }

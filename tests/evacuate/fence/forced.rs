@@ -36,23 +36,29 @@ fn b17_the_pods_of_a_machine_that_is_off_are_replaced() {
     let ran = evacuate(ns.cluster(), &[&a, "--powered-off"]).expect(0);
     // evacuate watches the Lease for 11 seconds. The pod garbage collector runs every 20 seconds.
     testsupport::timed(ran.took, Duration::from_secs(50));
-    assert_eq!(ns.pods_on(&a), [""; 0], "{}", ran.text());
     assert_lifted(ns.cluster(), &a, &ran.text());
     assert!(is_cordoned(ns.cluster(), &a));
-    let lines: Vec<&str> = ran.stdout.lines().collect();
-    let tainted = lines
-        .iter()
-        .position(|l| *l == "node/b17-a tainted")
-        .expect("it is tainted");
-    let asked = lines
-        .iter()
-        .rposition(|l| l.starts_with("evicting pod "))
-        .expect("pods are asked");
-    assert!(asked < tainted, "every pod is asked before: {}", ran.text());
-    assert_eq!(lines[lines.len() - 2..], ["node/b17-a untainted", "node/b17-a drained"]);
+    if !testsupport::lacks(28, "the out-of-service taint") {
+        assert_eq!(ns.pods_on(&a), [""; 0], "{}", ran.text());
+        let lines: Vec<&str> = ran.stdout.lines().collect();
+        let tainted = lines
+            .iter()
+            .position(|l| *l == "node/b17-a tainted")
+            .expect("it is tainted");
+        let asked = lines
+            .iter()
+            .rposition(|l| l.starts_with("evicting pod "))
+            .expect("pods are asked");
+        assert!(asked < tainted, "every pod is asked before: {}", ran.text());
+        assert_eq!(lines[lines.len() - 2..], ["node/b17-a untainted", "node/b17-a drained"]);
+    }
     let on = wait_for("the pods to be replaced", DEFAULT_TIMEOUT, || {
         let on = ns.pods_on(&b);
-        (on.len() == 4 && ns.wait_pods_ready(4).len() == 4).then_some(on)
+        let ready = ns
+            .pods()
+            .into_iter()
+            .filter(|pod| testsupport::condition(pod, "Ready") == Some("True"));
+        (on.len() == 4 && ready.filter(|pod| pod["spec"]["nodeName"] == b).count() == 4).then_some(on)
     });
     assert!(on.contains(&"db-0".to_owned()), "{on:?}");
 }
@@ -61,6 +67,7 @@ fn b17_the_pods_of_a_machine_that_is_off_are_replaced() {
 /// detached after six minutes.
 #[test]
 fn p28_volumes_are_detached_before_the_taint_goes() {
+    testsupport::needs!(28, "the out-of-service taint");
     let ns = whole().namespace("p28");
     let [a, _b] = attaching(&ns, ["a", "b"]);
     with_volume(&ns, &a);
@@ -93,12 +100,13 @@ fn p28_volumes_are_detached_before_the_taint_goes() {
     --- stderr
     Warning: node/p28-a is unreachable (Ready is Unknown for TIME, its Lease was last renewed TIME ago) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod and detach 1 volume, and then removes the taint; disruption budgets do not apply
     p28-a: drained in TIME; 1 pod gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate p28-a --uncordon'
     --- exit Some(0)
     ");
 }
 
 /// Before Kubernetes 1.28 the taint can have no effect. So evacuate deletes the pods one by one, also those without an
-/// earlier eviction. Only the version is simulated here.
+/// earlier eviction. A newer server gets a simulated version.
 #[test]
 fn b17_an_old_server_does_not_know_the_taint() {
     let dead = Dead::new("b17old");
@@ -108,7 +116,7 @@ fn b17_an_old_server_does_not_know_the_taint() {
     );
     let version = r#"{"major": "1", "minor": "27+", "gitVersion": "v1.27.9", "gitCommit": "", "gitTreeState": "", "buildDate": "",
         "goVersion": "", "compiler": "", "platform": ""}"#;
-    let asks = |head: &str| head.starts_with("GET /version ");
+    let asks = |head: &str| head.starts_with("GET /version ") && testsupport::kube_minor() >= 28;
     let gate = Gate::before(idle(), usize::MAX, asks, "200 OK", "application/json", version);
     let ran = gate.run(&[&dead.node, "--powered-off"]).expect(0);
     assert_run!(ran, @"
@@ -122,7 +130,8 @@ fn b17_an_old_server_does_not_know_the_taint() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet b17old/gone no longer exists (b17old/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     b17old-a: drained in TIME; 1 pod gone (1 deleted, bypassing budgets): 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: b17old/stuck
+      hint: after the maintenance, run 'kubectl evacuate b17old-a --uncordon'
+    Note: the backup has 1 deleted object: b17old/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -133,6 +142,7 @@ fn b17_an_old_server_does_not_know_the_taint() {
 /// The taint also removes pods that another user has deleted. evacuate saves them too, or sets no taint.
 #[test]
 fn fence_saves_what_it_removes() {
+    testsupport::needs!(28, "the out-of-service taint");
     let dead = Dead::new("fence-save");
     let (cluster, name) = (dead.ns.cluster(), dead.ns.name());
     dead.ns.pod("alone", &Shape::new().on(&dead.node));
@@ -155,7 +165,7 @@ fn fence_saves_what_it_removes() {
     NODE   REMAINING POD   STATE   REASON
     fence-save-a   fence-save/alone   Terminating   TIME of grace left
     fence-save-a   fence-save/stuck   Terminating   TIME of grace left
-    Note: the backup in SAVED has 1 Terminating object: fence-save/stuck
+    Note: the backup has 1 Terminating object: fence-save/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -178,7 +188,8 @@ fn fence_saves_what_it_removes() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-save/gone no longer exists (fence-save/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-save-a: drained in TIME; 2 pods gone: 1 without a replacement
-    Note: the backup in SAVED has 2 deleted objects: fence-save/alone, fence-save/stuck
+      hint: after the maintenance, run 'kubectl evacuate fence-save-a --uncordon'
+    Note: the backup has 2 deleted objects: fence-save/alone, fence-save/stuck
       hint: 'kubectl apply -f SAVED' restores them
     --- exit Some(0)
     ");

@@ -47,7 +47,8 @@ fn b17_nothing_is_forced_that_nobody_has_confirmed() {
       hint: evacuate saves it first, and then shows how to restore it
     Warning: --grace-period=0 removes 1 pod from the API at once, without waiting for the kubelet: a pod may still run when its replacement starts
     b17q-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: b17q/stuck
+      hint: after the maintenance, run 'kubectl evacuate b17q-a --uncordon'
+    Note: the backup has 1 deleted object: b17q/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -121,7 +122,8 @@ fn b18_a_kubelet_that_reports_is_not_off() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet b18f/gone no longer exists (b18f/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     b18f-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: b18f/stuck
+      hint: after the maintenance, run 'kubectl evacuate b18f-a --uncordon'
+    Note: the backup has 1 deleted object: b18f/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");

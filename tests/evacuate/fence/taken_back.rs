@@ -29,7 +29,8 @@ fn fence_is_lifted_when_the_pods_are_gone() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-gone/gone no longer exists (fence-gone/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-gone-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: fence-gone/stuck
+      hint: after the maintenance, run 'kubectl evacuate fence-gone-a --uncordon'
+    Note: the backup has 1 deleted object: fence-gone/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -58,7 +59,7 @@ fn fence_is_lifted_when_the_node_comes_back() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-back-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-back-a   fence-back/stuck   Terminating   TIME of grace left
-    Note: the backup in SAVED has 1 Terminating object: fence-back/stuck
+    Note: the backup has 1 Terminating object: fence-back/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -92,7 +93,7 @@ fn fence_is_lifted_when_leases_may_not_be_read_any_more() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-blind-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-blind-a   fence-blind/stuck   Terminating   TIME of grace left
-    Note: the backup in SAVED has 1 Terminating object: fence-blind/stuck
+    Note: the backup has 1 Terminating object: fence-blind/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -120,7 +121,7 @@ fn fence_is_lifted_when_the_lease_is_renewed() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-lease-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-lease-a   fence-lease/stuck   Terminating   TIME of grace left
-    Note: the backup in SAVED has 1 Terminating object: fence-lease/stuck
+    Note: the backup has 1 Terminating object: fence-lease/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -193,7 +194,8 @@ fn fence_of_somebody_else_stays() {
     Warning: 1 pod will not be re-created: its controller ReplicaSet fence-theirs/gone no longer exists (fence-theirs/stuck)
       hint: evacuate saves it first, and then shows how to restore it
     fence-theirs-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: fence-theirs/stuck
+      hint: after the maintenance, run 'kubectl evacuate fence-theirs-a --uncordon'
+    Note: the backup has 1 deleted object: fence-theirs/stuck
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -263,7 +265,7 @@ fn fence_is_lifted_when_the_claim_is_removed() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-claim-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-claim-a   fence-claim/stuck   Terminating   TIME of grace left
-    Note: the backup in SAVED has 1 Terminating object: fence-claim/stuck
+    Note: the backup has 1 Terminating object: fence-claim/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -292,7 +294,7 @@ fn fence_whose_taint_somebody_takes_off_ends() {
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate fence-off-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     fence-off-a   fence-off/stuck   Terminating   TIME of grace left
-    Note: the backup in SAVED has 1 Terminating object: fence-off/stuck
+    Note: the backup has 1 Terminating object: fence-off/stuck
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);

@@ -31,6 +31,7 @@ fn uncounted(message: &str) -> Value {
 }
 
 pub fn budgets(cluster: &Cluster) {
+    testsupport::needs!(21, "conditions of budgets");
     let ns = cluster.namespace("pdb");
     spare(&ns);
     node(cluster, "pdb-a", json!({}));
@@ -90,6 +91,7 @@ pub fn budgets(cluster: &Cluster) {
     pdb   stale-0   evict later   stale   30s   fits on 1 node
     ");
 
+    testsupport::needs!(27, "unhealthyPodEvictionPolicy");
     // A budget that can recover: of three pods one is missing, and one is not Ready.
     let ns = cluster.namespace("pdb-short");
     spare(&ns);

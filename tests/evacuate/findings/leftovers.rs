@@ -40,7 +40,7 @@ pub fn leftovers(cluster: &Cluster) {
       hint: power the machine off, or run 'kubeadm reset' on it; the pod garbage collector deletes the Pod objects within a minute
     Note: the network plugin still has objects of node/left-a: left-a
       hint: their controllers usually delete them within minutes
-    Note: the backup in SAVED has 1 deleted object: left-a
+    Note: the backup has 1 deleted object: left-a
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     "#);

@@ -7,6 +7,7 @@ use super::{node, pods, shown, spare};
 use crate::kit::evacuate;
 
 pub fn room(cluster: &Cluster) {
+    testsupport::needs!(21, "ephemeral volumes");
     let ns = cluster.namespace("room");
     spare(&ns);
     node(cluster, "room-a", json!({}));

@@ -6,6 +6,7 @@ use testsupport::{Cluster, Shape};
 use super::{node, pods, shown, spare};
 
 pub fn webhooks(cluster: &Cluster) {
+    testsupport::needs!(21, "nodeName in EndpointSlices");
     let ns = cluster.namespace("hooks");
     spare(&ns);
     node(cluster, "hooks-a", json!({}));

@@ -58,7 +58,8 @@ fn n01_namespace_that_ends() {
       hint: if its machine is definitely powered off, re-run with --powered-off
     Warning: pod n01/naked: its namespace is Terminating; waiting for the pod's deletion
     n01-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: n01/naked
+      hint: after the maintenance, run 'kubectl evacuate n01-a --uncordon'
+    Note: the backup has 1 deleted object: n01/naked
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");

@@ -118,6 +118,7 @@ fn w05_does_not_wait_longer_than_asked() {
     w05-a: partly drained in TIME; 0 pods gone; still on it: 1 pod Terminating for longer than --skip-wait-for-delete-timeout
     NODE   REMAINING POD   STATE   REASON
     w05-a   w05/rs-HASH   NotStarted   Terminating for longer than --skip-wait-for-delete-timeout
+      hint: after the maintenance, run 'kubectl evacuate w05-a --uncordon'
     --- exit Some(0)
     "#);
     assert_eq!(place.ns.pods_on(&place.node), [pod]);

@@ -76,6 +76,7 @@ fn p11_says_what_is_deleted_without_asking_a_budget() {
     Warning: budget p11-said/db (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (p11-said/db-0)
       hint: evacuate deletes pods blocked for 1s (sooner if --timeout is close), bypassing the budget
     p11-said-a: drained in TIME; 1 pod gone (1 deleted, bypassing budgets): WHERE
+      hint: after the maintenance, run 'kubectl evacuate p11-said-a --uncordon'
     ");
 }
 
@@ -132,7 +133,8 @@ fn p17_every_warning_is_kept() {
     Warning: deleting Pods that declare no controller: p17/naked
     Warning: ignoring DaemonSet-managed Pods: p17/ds-HASH
     p17-a: drained in TIME; 1 pod gone: 1 without a replacement
-    Note: the backup in SAVED has 1 deleted object: p17/naked
+      hint: after the maintenance, run 'kubectl evacuate p17-a --uncordon'
+    Note: the backup has 1 deleted object: p17/naked
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
@@ -141,11 +143,12 @@ fn p17_every_warning_is_kept() {
     place.ns.pod("naked", &Shape::new().on(&place.node).empty_dir());
     place.ns.wait_pods_ready(1);
     let ran = place.evacuate(&[]).expect(3);
-    assert_run!(ran, @r#"
+    assert_run!(ran, @"
     --- stderr
     error: refused to evacuate p17-refused-a; nothing was changed
       cause: cannot delete Pods with local storage (use --delete-emptydir-data to override): p17-refused/naked
       cause: cannot delete Pods that declare no controller (use --force to override): p17-refused/naked
+      hint: with --delete-emptydir-data, the data in their emptyDir volumes is lost
     --- exit Some(3)
-    "#);
+    ");
 }

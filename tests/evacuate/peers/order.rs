@@ -115,13 +115,14 @@ fn p08_static_pods_are_left_alone() {
     place.ns.pod("etcd-a", &shape);
     place.ns.wait_pods_ready(1);
     let ran = place.evacuate(&[]).expect(0);
-    assert_run!(ran, @r#"
+    assert_run!(ran, @"
     node/p08-a cordoned
     node/p08-a drained
     --- stderr
     p08-a: drained in TIME; 0 pods gone
+      hint: after the maintenance, run 'kubectl evacuate p08-a --uncordon'
     --- exit Some(0)
-    "#);
+    ");
     assert_eq!(place.moves(), Vec::<String>::new());
     assert_eq!(place.ns.pods_on(&place.node), ["etcd-a"]);
 }

@@ -38,6 +38,7 @@ fn rewritten<T>(ns: &Ns<'_>, name: &str, record: &Value, work: impl FnOnce() -> 
 
 #[test]
 fn r47_a_forged_surge_does_not_keep_a_node_from_coming_back() {
+    testsupport::needs!(22, "the deletion cost");
     const TOLD: &str = "kubectl-upkeep/evacuation";
     // `--uncordon` reads this annotation.
     let stage = Stage::at(Place::on(whole(), "r47-surge"), 1, |s| s, json!({}));
@@ -205,6 +206,7 @@ fn r47_a_run_of_another_machine_is_asked_for_and_one_node_is_not() {
 
 #[test]
 fn r47_what_fails_on_one_node_concerns_that_node_alone() {
+    testsupport::needs!(30, "admission policies");
     let place = Place::new("r47-one");
     let cluster = place.cluster();
     let [locked] = place.ns.nodes(["l"]);

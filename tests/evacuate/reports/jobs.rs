@@ -94,6 +94,7 @@ fn r09_a_job_without_a_retry_is_refused_saved_and_comes_back() {
     Warning: deleting Pods whose Job fails without them: r09/import (backoffLimit 0, failed 0) (r09/import-HASH)
       hint: evacuate saves each Job first, so that you can start it again
     r09-a: drained in TIME; 1 pod gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate r09-a --uncordon'
     Warning: 1 Job fails, because its pods were evicted: r09/import
       hint: 'kubectl replace --force -f SAVED/001-job-r09-import.yaml' starts it again
     --- exit Some(0)
@@ -190,6 +191,7 @@ fn r09_every_way_in_which_a_job_fails() {
     Warning: deleting Pods whose Job index fails without them: r09w/index (index 0: backoffLimitPerIndex 0, failed 0) (r09w/index-0-HASH)
       hint: evacuate saves each Job first, so that you can start it again
     r09w-a: drained in TIME; 5 pods gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate r09w-a --uncordon'
     Warning: 4 Jobs fail, because their pods were evicted: r09w/index, r09w/late, r09w/policy, r09w/two
       hint: 'kubectl replace --force -f FILE' starts one again; the files are SAVED/*-job-*.yaml
     ");
@@ -239,6 +241,7 @@ fn r10_running_jobs_finish_and_the_rest_is_evicted_at_once() {
     --- stderr
     node/r10-a: waiting for 1 Job to finish: r10/import
     r10-a: drained in TIME; 2 pods gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate r10-a --uncordon'
     --- exit Some(0)
     ");
     wait_condition(&place, "import", "Complete");
@@ -273,6 +276,7 @@ fn r10_after_the_duration_as_usual() {
     node/r10d-a: waiting for 1 Job to finish: r10d/endless; pods that still run after TIME are evicted
     node/r10d-a: 1 Job is still running after 3s, the limit of --wait-jobs: evicting the pods of r10d/endless
     r10d-a: drained in TIME; 1 pod gone: WHERE
+      hint: after the maintenance, run 'kubectl evacuate r10d-a --uncordon'
     --- exit Some(0)
     ");
     assert_eq!(place.moves(), [format!("evict {pod} 201")]);

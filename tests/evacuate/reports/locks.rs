@@ -50,14 +50,16 @@ fn r48_a_kubelet_that_keeps_the_lock_fresh_does_not_forbid_the_evacuation() {
     ");
     place.evacuate(&["--take-over=4f"]).expect(3);
 
-    // From now on the kubelet writes a different run each time.
+    // From now on the annotation names a different run each time.
     let over = AtomicBool::new(false);
     std::thread::scope(|scope| {
         let forger = scope.spawn(|| {
             let mut count = 0;
             while !over.load(Ordering::Relaxed) {
                 count += 1;
-                forge(&format!("{count}f"));
+                // Without kubectl: an old one needs seconds to start.
+                let patch = json!({"metadata": {"annotations": forged(&format!("{count}f"))}});
+                cluster.patch("v1/Node", "", &place.node, patch);
                 std::thread::sleep(Duration::from_millis(100));
             }
             count
@@ -88,6 +90,7 @@ fn r48_a_kubelet_that_keeps_the_lock_fresh_does_not_forbid_the_evacuation() {
         --- stderr
         Warning: node/r48-a: taking over from root on elsewhere (run RUN, pid PID, started TIME ago, last seen TIME ago), because of --take-over
         r48-a: drained in TIME; 1 pod gone: WHERE
+          hint: after the maintenance, run 'kubectl evacuate r48-a --uncordon'
         --- exit Some(0)
         ");
     });
@@ -180,6 +183,7 @@ fn r48_a_lease_that_is_wedged() {
     --- stderr
     Warning: node/r48-wedged-a: taking over from another run (run nobody;id, pid PID, started TIME ago, last seen TIME ago), because of --take-over
     r48-wedged-a: drained in TIME; 0 pods gone
+      hint: after the maintenance, run 'kubectl evacuate r48-wedged-a --uncordon'
     --- exit Some(0)
     ");
     assert!(cluster.get(LEASE, LOCKS, &name).is_none());

@@ -158,6 +158,7 @@ fn r53_large_pods_of_a_tenant_keep_no_node() {
     node/live-0 drained
     --- stderr
     live-0: drained in TIME; 0 pods gone
+      hint: after the maintenance, run 'kubectl evacuate live-0 --uncordon'
     --- exit Some(0)
     ");
 }
@@ -240,8 +241,9 @@ fn r11_a_node_empties_itself() {
     r11   web-HASH   evict   30s   unknown: cannot list nodes
     Warning: cannot list replicasets.apps, so evacuate assumes that their pods are re-created: not allowed
     Warning: cannot list nodes, pods of other nodes, so evacuate cannot determine whether the pods fit on other nodes: not allowed
-    Warning: cannot list validatingwebhookconfigurations.admissionregistration.k8s.io, so evacuate does not check webhooks that intercept evictions: not allowed
+    Warning: cannot list validatingwebhookconfigurations.admissionregistration.k8s.io, so evacuate does not check webhooks that review evictions or new pods: not allowed
     Warning: cannot list poddisruptionbudgets.policy, so evacuate learns what budgets allow only from the server's responses: not allowed
+    Warning: cannot list endpointslices.discovery.k8s.io, so evacuate may evict the last backend of a webhook or an API: not allowed
     Note: the run takes at most 30s (the longest grace period, of pod r11/web-HASH)
     Warning: this run cannot write a Lease in namespace kube-public (not allowed), so it locks the node with an annotation; the Role kubectl-evacuate-lock gives this permission
     --- exit Some(0)

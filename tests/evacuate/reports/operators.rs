@@ -93,6 +93,7 @@ fn r01_an_operator_moves_its_primary_after_the_cordon() {
       hint: evacuate cordons the node and waits for the operator of Cluster pg (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
     Warning: budget r01/pg-primary blocks the eviction of r01/pg-1: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster pg (r01.example.com)
     r01-a: drained in TIME; 1 pod gone: 1 without a replacement
+      hint: after the maintenance, run 'kubectl evacuate r01-a --uncordon'
     --- exit Some(0)
     ");
 }
@@ -213,6 +214,7 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     r01-pinned-a: drained in TIME; 1 pod gone
+      hint: after the maintenance, run 'kubectl evacuate r01-pinned-a --uncordon'
     --- exit Some(0)
     ");
     assert!(is_cordoned(place.cluster(), &place.node));

@@ -68,6 +68,7 @@ fn r08_what_the_selector_leaves_out_is_left() {
     r08-a: partly drained in TIME; 0 pods gone; still on it: 1 pod left out by --pod-selector
     NODE   REMAINING POD   STATE   REASON
     r08-a   r08/web-0   NotStarted   left out by --pod-selector
+      hint: after the maintenance, run 'kubectl evacuate r08-a --uncordon'
     --- exit Some(0)
     ");
     let names = place.evacuate(&["--pod-selector=app=db", "-o", "name"]).expect(0);

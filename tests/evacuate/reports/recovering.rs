@@ -286,7 +286,7 @@ fn r03_a_number_is_counted_without_controllers() {
     NODE   REMAINING POD   STATE   REASON
     r03-number-a   r03-number/three   Failed   budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
     r03-number-a   r03-number/two   Failed   budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
-    Note: the backup in SAVED has 1 deleted object: r03-number/one
+    Note: the backup has 1 deleted object: r03-number/one
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(4)
     "#);
@@ -313,7 +313,7 @@ fn r03_a_pod_that_is_still_terminating_is_not_called_saved() {
     NODE   REMAINING POD   STATE   REASON
     r03-slow-a   r03-slow/slow   Terminating   TIME of grace left
     error: --timeout expired
-    Note: the backup in SAVED has 1 Terminating object: r03-slow/slow
+    Note: the backup has 1 Terminating object: r03-slow/slow
       hint: once it is deleted, 'kubectl apply -f SAVED' restores it
     --- exit Some(5)
     ");

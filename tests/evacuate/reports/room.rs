@@ -69,6 +69,7 @@ fn r07_topology_spread_with_match_label_keys() {
 
 #[test]
 fn r07_topology_spread_over_the_nodes_that_are_left() {
+    testsupport::needs!(26, "nodeTaintsPolicy");
     let ns = Cluster::shared().namespace("r07-taints");
     let [a, ..] = spread(&ns, json!({"nodeTaintsPolicy": "Honor"}));
     let shown = evacuate(&a, &["--dry-run=client"]);
@@ -91,6 +92,7 @@ fn r07_topology_spread_over_the_nodes_that_are_left() {
 /// A pod on another node gets smaller requests, but its kubelet has not applied them yet.
 #[test]
 fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
+    testsupport::needs!(33, "resizing of pods");
     let ns = Cluster::shared().namespace("r07-resize");
     let (a, b) = (node(&ns, "a", "4"), node(&ns, "b", "4"));
     ns.pod("shrinks", &Shape::new().requests("1", "1Gi").on(&b));
@@ -138,6 +140,7 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
 /// evacuate evaluates a namespaceSelector. Without permission to read the namespaces, the result is unknown.
 #[test]
 fn r07_labels_of_namespaces() {
+    testsupport::needs!(22, "namespaceSelector in pod affinity");
     // A separate control plane, because these pods cause a warning for all users who cannot read namespaces.
     let cluster = whole();
     let ns = cluster.namespace("r07-names");

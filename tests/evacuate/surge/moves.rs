@@ -11,6 +11,7 @@ use super::kit::*;
 
 #[test]
 fn surge_one_pod_that_is_slow_to_stop() {
+    testsupport::needs!(22, "the deletion cost");
     let stage = Stage::new("surge-one", 1, |s| s.stops_in("15s").grace(30));
     let refused = stage.place.evacuate(&[]).expect(3);
     assert_run!(refused, @"
@@ -50,6 +51,7 @@ fn surge_one_pod_that_is_slow_to_stop() {
 
 #[test]
 fn surge_all_three_pods_of_a_deployment() {
+    testsupport::needs!(22, "the deletion cost");
     let stage = Stage::new("surge-three", 3, |s| s.stops_in("2s"));
     let ran = stage.place.evacuate(&["--surge"]).expect(0);
     stage.moved(&ran);
@@ -57,6 +59,7 @@ fn surge_all_three_pods_of_a_deployment() {
 
 #[test]
 fn surge_waits_for_a_pod_that_is_slow_to_get_ready() {
+    testsupport::needs!(22, "the deletion cost");
     let stage = Stage::with("surge-slow", 1, |s| s.ready_after("4s"), json!({"minReadySeconds": 2}));
     let ran = stage.place.evacuate(&["--surge"]).expect(0);
     assert!(ran.took >= Duration::from_secs(6), "{}", ran.text());
@@ -65,6 +68,7 @@ fn surge_waits_for_a_pod_that_is_slow_to_get_ready() {
 
 #[test]
 fn surge_with_required_anti_affinity() {
+    testsupport::needs!(22, "the deletion cost");
     let apart = json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
         {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}]}}});
     let stage = Stage::new("surge-apart", 1, |s| s.spec(apart));
@@ -74,6 +78,7 @@ fn surge_with_required_anti_affinity() {
 
 #[test]
 fn surge_with_force_where_the_budget_stays_shut() {
+    testsupport::needs!(22, "the deletion cost");
     let stage = Stage::new("surge-force", 1, |s| s);
     stage.place.ns.patch(
         "policy/v1/PodDisruptionBudget",
@@ -104,6 +109,7 @@ fn surge_with_force_where_the_budget_stays_shut() {
 /// The budget allows a disruption for a moment, but evacuate does not use it for an eviction.
 #[test]
 fn surge_evicts_nothing() {
+    testsupport::needs!(22, "the deletion cost");
     let stage = Stage::new("surge-two", 2, |s| s.ready_after("1s"));
     let mut live: Live = stage.place.start(&["--surge", "-o", "json"]);
     assert!(live.is_running());
@@ -119,6 +125,7 @@ fn surge_evicts_nothing() {
 /// Deployments that wait for their surge.
 #[test]
 fn surge_of_many_deployments_under_one_budget() {
+    testsupport::needs!(22, "the deletion cost");
     const MANY: usize = 10;
     let place = Place::new("surge-many");
     for i in 0..MANY {

@@ -40,6 +40,7 @@ fn autoscaler(ns: &Ns<'_>, name: &str, target: &str, more: Value) {
 
 #[test]
 fn surge_is_refused_for_many_reasons() {
+    testsupport::needs!(22, "the deletion cost");
     let place = Place::new("surge-no");
     let ns = &place.ns;
     let none = || json!({});
@@ -117,6 +118,7 @@ fn surge_is_refused_for_many_reasons() {
 
 #[test]
 fn surge_is_refused_where_a_quota_is_full() {
+    testsupport::needs!(22, "the deletion cost");
     let place = Place::new("surge-full");
     needed(&place, "web", Shape::new(), json!({}));
     place.ns.wait_pods_ready(1);
@@ -139,6 +141,7 @@ fn surge_is_refused_where_a_quota_is_full() {
 
 #[test]
 fn surge_is_refused_where_deployments_cannot_be_listed() {
+    testsupport::needs!(22, "the deletion cost");
     let place = Place::new("surge-blind");
     needed(&place, "web", Shape::new(), json!({}));
     place.ns.wait_pods_ready(1);

@@ -118,7 +118,7 @@ fn r28_a_ceph_cluster_with_dependents() {
         possible steps:
           by hand     read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph
           by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io/pool -n rook-ceph'
-          strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
+          strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: volumes that still use Ceph can lose their data
     --- exit Some(0)
@@ -138,7 +138,7 @@ fn r28_a_ceph_cluster_with_dependents() {
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
         possible steps:
           by hand     read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph
-          strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data
+          strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: volumes that still use Ceph can lose their data
     --- exit Some(0)
@@ -198,7 +198,7 @@ fn r28_paused_objects() {
         its annotation crossplane.io/paused pauses its controller
         possible steps:
           by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com/b -n r28-paused crossplane.io/paused-
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
@@ -218,7 +218,7 @@ fn r28_paused_objects() {
         possible steps:
           by hand     resume the controller: kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
           by hand     check the credentials of the provider
-          strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
+          strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code) (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
     --- exit Some(0)
@@ -241,7 +241,7 @@ fn r28_paused_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
@@ -309,7 +309,7 @@ fn r28_in_use() {
         possible steps:
           by hand     start the controller; if the finalizer stays: set another GatewayClass with the same spec in the Gateways that you need, and delete the others; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io/inner -n r28-used'
-          strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working
+          strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
@@ -337,14 +337,14 @@ fn r28_in_use() {
     --- stderr
     persistentvolumeclaim r28-used/data has been Terminating for TIME: 1 cause holds it
     * persistentvolumeclaim r28-used/data waits for snapshot-controller to remove its finalizer snapshot.storage.kubernetes.io/pvc-as-source-protection
-        snapshot-controller: dead (no workload in this cluster is named *snapshot-controller (usually in kube-system))
+        snapshot-controller: state unknown (no workload in this cluster is named *snapshot-controller (usually in kube-system): it is uninstalled, or does not run in a pod)
         the finalizer ensures that a claim exists while a snapshot is created from it
         it is in use by volumesnapshot.snapshot.storage.k8s.io r28-used/broken
         Event from persistentvolume-controller TIME ago: ProvisioningFailed: storageclass.storage.k8s.io "none" not found
         possible steps:
           by hand     before the controller runs: to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; start the controller; if the finalizer stays: check why a VolumeSnapshot of this claim is not readyToUse; if the controller no longer exists: save the data that you still need, then remove the finalizer
           by hand     if you need neither this object nor its data, delete it first: 'kubectl delete volumesnapshots.snapshot.storage.k8s.io/broken -n r28-used'
-          strip       [loses data] remove this finalizer; the volume can be deleted before its snapshot is complete
+          strip       [loses data] remove this finalizer; the volume can be deleted before its snapshot is complete (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r28-used: this loses data
     --- exit Some(0)
@@ -397,7 +397,7 @@ fn r28_a_controller_that_may_not_any_more() {
         the finalizer ensures that it is kept
         possible steps:
           by hand     ask the keeper
-          strip       [loses data] remove this finalizer; orders are lost
+          strip       [loses data] remove this finalizer; orders are lost (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
@@ -421,7 +421,7 @@ fn r28_a_controller_that_may_not_any_more() {
         its status: Synced is False (ReconcileError): secrets "o" is forbidden: unable to create new content in namespace r28-rights because it is being terminated
         possible steps:
           by hand     ask the keeper
-          strip       [loses data] remove this finalizer; orders are lost
+          strip       [loses data] remove this finalizer; orders are lost (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
@@ -440,7 +440,7 @@ fn r28_a_controller_that_may_not_any_more() {
         possible steps:
           by hand     allow it to change orders.r28-rights.example.com in namespace r28-rights until the object is deleted: 'kubectl create role kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com -n r28-rights', then 'kubectl create rolebinding kubectl-finalize-r28-keeper-orders --role=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper -n r28-rights'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r28-keeper-orders -n r28-rights'
           by hand     ask the keeper
-          strip       [loses data] remove this finalizer; orders are lost
+          strip       [loses data] remove this finalizer; orders are lost (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)
@@ -460,7 +460,7 @@ fn r28_a_controller_that_may_not_any_more() {
           by hand     allow it to change orders.r28-rights.example.com in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com', then 'kubectl create clusterrolebinding kubectl-finalize-r28-keeper-orders --clusterrole=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-r28-keeper-orders'
           by hand     do the cleanup of the controller yourself, then remove the finalizer
           by hand     ask the keeper
-          strip       [loses data] remove this finalizer; orders are lost
+          strip       [loses data] remove this finalizer; orders are lost (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
     --- exit Some(0)

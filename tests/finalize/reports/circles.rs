@@ -78,7 +78,7 @@ fn r21_an_object_that_owns_itself() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
         has to be fixed before 1 other cause
         possible steps:
@@ -107,8 +107,7 @@ fn r21_an_object_that_owns_itself() {
     configmap r21/self is deleted
     --- stderr
     taking step narrow: set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert!(cluster.get("v1/ConfigMap", "r21", "self").is_none());
@@ -164,14 +163,14 @@ fn r21_a_circle_across_kinds() {
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     * configmap r21-kinds/leaf waits for garbage collector in kube-controller-manager to remove its finalizer foregroundDeletion
         garbage collector in kube-controller-manager: alive (Lease kube-system/kube-controller-manager was last renewed TIME ago)
         the finalizer ensures that dependents with blockOwnerDeletion are deleted before their owner
         has to be fixed before 1 other cause
         possible steps:
           by hand     fix what holds its dependents with blockOwnerDeletion: a finalizer, a webhook, or a lost node
-          strip       [can leave objects behind] remove this finalizer; its dependents can stay Terminating, if their controller needs the owner
+          strip       [can leave objects behind] remove this finalizer; its dependents can stay Terminating, if their controller needs the owner (--force-up-to=strip --even-if-alive)
       after that: configmap r21-kinds/a is deleted in the foreground and waits for configmap r21-kinds/leaf, order.r21-kinds.example.com r21-kinds/o
       after that: configmap r21-kinds/b is deleted in the foreground and waits for secret r21-kinds/s
       after that: configmap r21-kinds/c is deleted in the foreground and waits for configmap r21-kinds/a
@@ -193,8 +192,7 @@ fn r21_a_circle_across_kinds() {
     configmap r21-kinds/a is deleted
     --- stderr
     taking step strip: configmap r21-kinds/leaf: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     // The garbage collector does the rest.
@@ -238,7 +236,7 @@ fn r21_a_circle_without_a_garbage_collector() {
         has to be fixed before 40 other causes
         possible steps:
           by hand     start kube-controller-manager, whose garbage collector has to delete the objects
-          strip       [can leave objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner
+          strip       [can leave objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner (--force-up-to=strip)
       after that: configmap r21/m00 is deleted in the foreground and waits for configmap r21/m01
       after that: configmap r21/m01 is deleted in the foreground and waits for configmap r21/m02
       after that: configmap r21/m02 is deleted in the foreground and waits for configmap r21/m03

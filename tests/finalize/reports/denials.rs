@@ -34,6 +34,7 @@ fn is_final(scene: &Scene, target: &[&str], who: &str) {
 
 #[test]
 fn r20_a_policy_that_keeps_a_finalizer() {
+    testsupport::needs!(30, "admission policies");
     let scene = Scene::new("r20-policy");
     ingress(&scene);
     let name = policy(&scene, "networking.k8s.io", "ingresses", HOLD);
@@ -115,6 +116,7 @@ fn r20_a_webhook_that_denies_with_any_status() {
 /// The parameter of the policy was deleted with the other objects of the namespace.
 #[test]
 fn r20_a_policy_whose_parameter_went_with_the_namespace() {
+    testsupport::needs!(30, "admission policies");
     let scene = Scene::new("r20-param");
     let name = "r20-param-hold";
     let rule = json!({"apiGroups": [""], "apiVersions": ["v1"], "operations": ["UPDATE"], "resources": ["services"]});
@@ -160,6 +162,7 @@ fn r20_a_policy_whose_parameter_went_with_the_namespace() {
 /// policy.
 #[test]
 fn r20_a_policy_behind_a_dead_webhook() {
+    testsupport::needs!(30, "admission policies");
     let scene = Scene::new("r20-behind");
     ingress(&scene);
     let hold = policy(&scene, "networking.k8s.io", "ingresses", HOLD);
@@ -207,8 +210,7 @@ fn r20_a_policy_behind_a_dead_webhook() {
     --- stderr
     taking step neutralise: bypass webhook r20-behind.example.com in namespace r20-behind until the run ends, only for you and the controllers that delete objects
     mutatingwebhookconfiguration.admissionregistration.k8s.io/r20-behind-webhook restored
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     error: ingress.networking.k8s.io r20-behind/web is still held
       hint: only the steps marked 'by hand' above help
     --- exit Some(4)
@@ -226,6 +228,7 @@ fn r20_a_policy_behind_a_dead_webhook() {
 /// Another path: finalize removes an entry of `spec.finalizers` through the subresource `finalize` of the namespace.
 #[test]
 fn r20_a_policy_that_keeps_the_finalizer_of_a_namespace() {
+    testsupport::needs!(30, "admission policies");
     let scene = Scene::new("r20-spec");
     let path = "/api/v1/namespaces/r20-spec/finalize";
     let mut namespace = scene.cluster.get("v1/Namespace", "", "r20-spec").unwrap();
@@ -271,6 +274,7 @@ fn r20_a_policy_that_keeps_the_finalizer_of_a_namespace() {
 /// The clean-up of orphans must re-create their namespace. If a policy denies that, nothing changes.
 #[test]
 fn r20_orphans_whose_namespace_may_not_be_created() {
+    testsupport::needs!(30, "admission policies");
     let scene = Scene::new("r20-orphans");
     let cluster = scene.cluster;
     scene.config_map("a", &[]);

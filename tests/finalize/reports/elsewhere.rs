@@ -71,7 +71,7 @@ fn r26_an_object_of_another_namespace_in_a_version_that_is_gone() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     * objects of relics.r26.example.com are stored in version v1alpha1, which its definition lacks: no namespace can be deleted
         request to convert CR from an invalid group/version: r26.example.com/v1alpha1
         blocks the deletion of namespace/r26

@@ -65,8 +65,7 @@ fn r25_past_its_grace_on_a_node_that_has_stopped_reporting() {
       after that: pod r25-off/user is Terminating, but still uses persistentvolumeclaim r25-off/data
     --- stderr
     taking step evict-user: evict pod r25-off/user; no controller re-creates it, so finalize saves it first
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     error: persistentvolumeclaim r25-off/data is still held
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=repair --powered-off=r25-off-node --namespace=r25-off: this loses data
@@ -79,8 +78,7 @@ fn r25_past_its_grace_on_a_node_that_has_stopped_reporting() {
     waiting TIME to see whether the kubelet of node/r25-off-node renews its Lease
     taking step repair: taint node/r25-off-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r25-off) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r25-off/user); only if its machine is confirmed to be powered off (--powered-off=r25-off-node)
     node/r25-off-node untainted
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert!(cluster.get("v1/PersistentVolumeClaim", "r25-off", "data").is_none());

@@ -139,8 +139,7 @@ fn r22_the_taint_is_removed_when_the_kubelet_is_back() {
     waiting TIME to see whether the kubelet of node/r22-back-node renews its Lease
     taking step repair: taint node/r22-back-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r22-back) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=r22-back-node)
     Warning: node/r22-back-node untainted: its kubelet is reporting again (its Lease has changed): the machine is not powered off
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     removed(cluster, &["r22-back-node"]);

@@ -101,7 +101,7 @@ fn r24_two_operators_of_one_name() {
         hint: deployment r24-b/r24-first-keeper (scaled to 0) has this name
         possible steps:
           repair      scale deployment r24-b/r24-first-keeper to 1
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: the next step is 'repair': re-run with --force-up-to=repair --namespace=r24 to allow it
     --- exit Some(0)
     ");
@@ -120,7 +120,7 @@ fn r24_two_operators_of_one_name() {
         hint: deployment r24-a/r24-first-keeper (1 of 1 pods Ready) has this name, but its ServiceAccount cannot change orders.r24.example.com
         hint: deployment r24-b/r24-first-keeper (1 of 1 pods Ready) has this name
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
     --- stderr
     error: order.r24.example.com r24/o still exists after TIME; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
@@ -156,7 +156,7 @@ fn r24_two_candidates_and_nobody_knows_which() {
         possible steps:
           by hand     if deployment/r24-both-keeper is its controller, start it: 'kubectl scale deployment/r24-both-keeper -n r24-c --replicas=1'
           by hand     if deployment/r24-both-keeper is its controller, start it: 'kubectl scale deployment/r24-both-keeper -n r24-d --replicas=1'
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r24-both: this can leave objects behind
     --- exit Some(0)
@@ -176,7 +176,7 @@ fn r24_two_candidates_and_nobody_knows_which() {
         hint: according to managedFields, somebody-else added the finalizer TIME ago
         hint: no workload or Lease is named somebody-else
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
     --- exit Some(0)
     ");
@@ -214,7 +214,7 @@ fn r24_a_known_controller_and_another_of_its_name() {
           by hand     scale deployment r24-home/r24-keeper to 1, if it is the controller: only your --knowledge file names it: 'kubectl scale deployment/r24-keeper -n r24-home --replicas=1'
           by hand     allow it to change configmaps in namespace r24-known until the object is deleted: 'kubectl create role kubectl-finalize-r24-keeper-configmaps --verb=get,list,watch,update,patch --resource=configmaps -n r24-known', then 'kubectl create rolebinding kubectl-finalize-r24-keeper-configmaps --role=kubectl-finalize-r24-keeper-configmaps --serviceaccount=r24-home:r24-keeper -n r24-known'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r24-keeper-configmaps -n r24-known'
           by hand     start the controller; if the finalizer stays: do it rightly; if the controller no longer exists: save the data that you still need, then remove the finalizer
-          strip       [loses data] remove this finalizer; it is lost
+          strip       [loses data] remove this finalizer; it is lost (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r24-known --knowledge=TMP/own.yaml: this loses data
     --- exit Some(0)
@@ -225,12 +225,12 @@ fn r24_a_known_controller_and_another_of_its_name() {
     assert_steps!(ran.expect(4), @"
     configmap r24-known/a has been Terminating for TIME: 1 cause holds it
     * configmap r24-known/a waits for the keeper to remove its finalizer r24.example.com/x
-        the keeper: may be alive (no workload in this cluster is named r24-keeper (usually in r24-home))
+        the keeper: may be alive (no workload in this cluster is named r24-keeper (usually in r24-home): it is uninstalled, or does not run in a pod)
         the finalizer ensures that it is kept
         hint: deployment a-r24-decoy/r24-keeper (1 of 1 pods Ready) has the name of the controller, but is in another namespace, and its ServiceAccount cannot change configmaps
         possible steps:
           by hand     start the controller; if the finalizer stays: do it rightly; if the controller no longer exists: save the data that you still need, then remove the finalizer
-          strip       [loses data] remove this finalizer; it is lost
+          strip       [loses data] remove this finalizer; it is lost (--force-up-to=strip --even-if-alive)
     --- stderr
     error: configmap r24-known/a is still held; nothing was changed
       hint: try the steps marked 'by hand' above first
@@ -308,7 +308,7 @@ fn r41_a_tenant_names_the_workload_of_another() {
         hint: according to managedFields, break-glass added the finalizer TIME ago
         hint: deployment r41-victim/break-glass (scaled to 0) has this name, but its ServiceAccount cannot change orders.r41.example.com
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r41: this can leave objects behind
     --- exit Some(0)
     ");
@@ -334,7 +334,7 @@ fn r41_a_tenant_names_the_workload_of_another() {
         hint: deployment r41-victim/break-glass (scaled to 0) has this name
         possible steps:
           by hand     if deployment/break-glass is its controller, start it: 'kubectl scale deployment/break-glass -n r41-victim --replicas=1'
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r41: this can leave objects behind
     --- exit Some(0)
@@ -364,7 +364,7 @@ fn r41_decoys_of_a_living_controller() {
         hint: deployment a-r41-decoy/r41-keeper (scaled to 0) has this name, but its ServiceAccount cannot change orders.r41-decoy.example.com
         hint: deployment z-r41-real/r41-keeper (1 of 1 pods Ready) has this name, but its ServiceAccount cannot change orders.r41-decoy.example.com
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
     --- stderr
     error: order.r41-decoy.example.com r41-decoy/o is still held; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
@@ -388,7 +388,7 @@ fn r41_decoys_of_a_living_controller() {
         hint: deployment a-r41-decoy/r41-keeper (scaled to 0) has this name, but its ServiceAccount cannot change orders.r41-decoy.example.com
         hint: Lease a-r41-decoy/r41-keeper was last renewed TIME ago
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r41-decoy: this can leave objects behind
     --- exit Some(0)
     ");

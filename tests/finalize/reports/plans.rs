@@ -32,7 +32,7 @@ fn r30_yes_is_accepted() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     error: namespace/r30 is still held; nothing was changed
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -83,7 +83,7 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     taking step strip: configmap r51/a: remove example.com/cleanup (dry run)
     --- exit Some(0)
     ");
@@ -107,7 +107,7 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
     --- stderr
     error: namespace/r51 is still held; nothing was changed
       hint: a plan allows no force by itself: 'kubectl finalize --apply=TMP/plan.json --timeout=TIME --force-up-to=strip --yes'
@@ -120,8 +120,7 @@ fn r51_a_plan_file_brings_no_words_and_no_force() {
     namespace/r51 is deleted
     --- stderr
     taking step strip: configmap r51/a: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert!(scene.is_gone());
@@ -267,7 +266,7 @@ fn r51_knowledge_does_not_start_anything() {
           by hand     scale deployment r51-victim/r51-keeper to 1, if it is the controller: only your --knowledge file names it: 'kubectl scale deployment/r51-keeper -n r51-victim --replicas=1'
           by hand     ServiceAccount r51-victim/default needs permission to update or patch configmaps in namespace r51-known: give the pods of the controller a ServiceAccount of their own with this permission
           by hand     start the controller; if the finalizer stays: bring shop-operator back; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
-          strip       [leaves resources outside of the cluster] remove this finalizer; the payment stays open
+          strip       [leaves resources outside of the cluster] remove this finalizer; the payment stays open (--force-up-to=strip)
     --- stderr
     error: namespace/r51-known is still held; nothing was changed
       hint: try the steps marked 'by hand' above first

@@ -195,8 +195,7 @@ fn r29_a_configuration_that_is_written_back() {
         --- stderr
         taking step neutralise: bypass webhook r29-gitops.example.com in namespace r29-gitops until the run ends, only for you and the controllers that delete objects
         validatingwebhookconfiguration.admissionregistration.k8s.io/r29-gitops-webhook not restored: another user or controller has changed matchConditions of r29-gitops.example.com since (according to its managedFields: argocd-controller)
-        changed objects are saved in SAVED
-          hint: 'kubectl finalize restore SAVED' restores them
+        changed objects are saved; to restore them: kubectl finalize restore SAVED
         error: namespace/r29-gitops is still held
           hint: only the steps marked 'by hand' above help
         --- exit Some(4)

@@ -47,8 +47,7 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
     taking step strip: configmap r23/a: remove example.com/cleanup
     taking step strip: order.r23.example.com r23/o: remove example.com/cleanup
     validatingwebhookconfiguration.admissionregistration.k8s.io/r23-webhook restored
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert_eq!(entries(&scene, VALIDATING, &name), before);
@@ -126,8 +125,7 @@ fn r23_a_dead_webhook_before_a_living_controller() {
         --- stderr
         taking step neutralise: bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects
         validatingwebhookconfiguration.admissionregistration.k8s.io/r23-alive-webhook restored
-        changed objects are saved in SAVED
-          hint: 'kubectl finalize restore SAVED' restores them
+        changed objects are saved; to restore them: kubectl finalize restore SAVED
         --- exit Some(0)
         ");
     });

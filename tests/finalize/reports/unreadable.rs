@@ -156,8 +156,7 @@ fn r44_objects_that_nest_too_deep() {
     Warning: cannot read spec of well.r44.example.com r44/deep: it is nested too deeply
     taking step strip: role.rbac.authorization.k8s.io r44/held: remove example.com/cleanup
     taking step strip: well.r44.example.com r44/deep: remove example.com/cleanup
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     // The backup is complete, and kubectl accepts it.

@@ -85,8 +85,7 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
     taking step neutralise: bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
     taking step strip: configmap r31-up/a: remove example.com/cleanup
     validatingwebhookconfiguration.admissionregistration.k8s.io/r31-up-webhook restored
-    changed objects are saved in SAVED
-      hint: 'kubectl finalize restore SAVED' restores them
+    changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
     ");
     assert_eq!(entries(&scene, VALIDATING, &name), before);
@@ -125,7 +124,7 @@ fn r31_no_warning_of_a_version_that_is_not_needed() {
         hint: no workload or Lease is named testbed
         has to be fixed before 1 other cause
         possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown
+          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: configmap r31-kinds/owner is deleted in the foreground and waits for configmap r31-kinds/owned
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r31-kinds: this can leave objects behind
     --- exit Some(0)

@@ -48,6 +48,11 @@ impl Https {
         Self::with(names(), answer)
     }
 
+    /// The same with a certificate for this host, such as `guard.shop.svc`.
+    pub fn named(host: &str, answer: impl Fn(&Asked) -> Option<Value> + Send + Sync + 'static) -> Self {
+        Self::with(CertificateParams::new(vec![host.to_owned()]).expect("a name"), answer)
+    }
+
     /// The same with an expired certificate.
     pub fn expired(answer: impl Fn(&Asked) -> Option<Value> + Send + Sync + 'static) -> Self {
         let mut params = names();

@@ -26,7 +26,9 @@ impl Cluster {
             } else {
                 format!("{name}-{number}")
             };
-            match self.try_create(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})) {
+            // Webhooks of tests select by this label, which the server sets only since 1.21.
+            let metadata = json!({"name": name, "labels": {"kubernetes.io/metadata.name": name}});
+            match self.try_create(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})) {
                 Ok(_) => {
                     if self.options().controller_manager {
                         self.wait_service_account(&name);

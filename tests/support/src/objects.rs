@@ -9,6 +9,7 @@ use kube::error::DiscoveryError;
 use serde_json::{Value, json};
 
 use crate::cluster::Cluster;
+use crate::kube_minor;
 use crate::wait::{DEFAULT_TIMEOUT, wait_for};
 
 impl Cluster {
@@ -20,7 +21,7 @@ impl Cluster {
 
     /// Creates an object, or returns the error of the server.
     pub fn try_create(&self, object: Value) -> kube::Result<Value> {
-        let object: DynamicObject = serde_json::from_value(object).map_err(kube::Error::SerdeError)?;
+        let object: DynamicObject = serde_json::from_value(as_served(object)).map_err(kube::Error::SerdeError)?;
         let api = self.api_of(&object);
         self.block_on(async move { api.create(&PostParams::default(), &object).await })
             .map(to_value)
@@ -36,7 +37,8 @@ impl Cluster {
 
     /// Server-side apply of one object.
     pub fn apply_value(&self, object: Value) -> Value {
-        let object: DynamicObject = serde_json::from_value(object.clone()).unwrap_or_else(|e| panic!("{e}: {object}"));
+        let object: DynamicObject =
+            serde_json::from_value(as_served(object.clone())).unwrap_or_else(|e| panic!("{e}: {object}"));
         let api = self.api_of(&object);
         let name = object.metadata.name.clone().unwrap_or_default();
         let params = PatchParams::apply("testbed").force();
@@ -145,6 +147,7 @@ impl Cluster {
         let (version, name) = kind
             .rsplit_once('/')
             .unwrap_or_else(|| panic!("{kind}: expected a kind like apps/v1/Deployment"));
+        let version = served(version);
         let (group, version) = version.split_once('/').unwrap_or(("", version));
         let gvk = GroupVersionKind::gvk(group, version, name);
         let client = self.own_client();
@@ -166,6 +169,21 @@ impl Cluster {
             .insert(kind.to_owned(), (resource.clone(), capabilities.scope.clone()));
         (resource, capabilities.scope)
     }
+}
+
+/// Tests name stable versions. Old servers have only their beta versions.
+fn served(version: &str) -> &str {
+    match version {
+        "policy/v1" if kube_minor() < 21 => "policy/v1beta1",
+        "discovery.k8s.io/v1" if kube_minor() < 21 => "discovery.k8s.io/v1beta1",
+        "autoscaling/v2" if kube_minor() < 23 => "autoscaling/v2beta2",
+        version => version,
+    }
+}
+
+fn as_served(mut object: Value) -> Value {
+    object["apiVersion"] = json!(object["apiVersion"].as_str().map(served));
+    object
 }
 
 fn to_value(object: DynamicObject) -> Value {

@@ -86,6 +86,16 @@ impl Ran {
         self
     }
 
+    /// The first printed command in single quotes that begins with these words.
+    #[track_caller]
+    pub fn printed(&self, words: &str) -> String {
+        let text: String = self.text();
+        let found = text.split('\'').find(|part| part.starts_with(words));
+        found
+            .unwrap_or_else(|| panic!("no command {words:?} in\n{text}"))
+            .to_owned()
+    }
+
     /// Asserts that the output does not contain this text.
     #[track_caller]
     pub fn says_nothing_of(&self, text: &str) -> &Self {

@@ -183,6 +183,7 @@ impl Site {
             .output()?;
         let help = String::from_utf8_lossy(&help.stdout);
         args.retain(|arg| arg.split('=').next().is_some_and(|name| help.contains(name)));
+        args.extend(has_plain_ports().then(|| flag("port", 0)));
         args.extend(options.controller_manager_args.iter().cloned());
         let probe = format!("https://127.0.0.1:{}/healthz", self.controller_manager);
         self.plan("kube-controller-manager", args, &probe)
@@ -191,7 +192,14 @@ impl Site {
     /// kube-scheduler. The node preference of a pod comes before everything else.
     pub fn scheduler(&self, kubeconfig: &Path) -> Result<Plan> {
         let config = self.dir.join("scheduler.json");
-        std::fs::write(&config, scheduler_config(kubeconfig).to_string())?;
+        let mut settings = scheduler_config(kubeconfig);
+        if has_plain_ports() {
+            let [port] = ports::free()?;
+            for key in ["healthzBindAddress", "metricsBindAddress"] {
+                settings[key] = json!(format!("127.0.0.1:{port}"));
+            }
+        }
+        std::fs::write(&config, settings.to_string())?;
         let args = vec![
             flag("config", config.display()),
             flag("authentication-kubeconfig", kubeconfig.display()),
@@ -256,6 +264,11 @@ fn random_token() -> Result<String> {
     Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
+/// Old controller managers and schedulers also listen on a fixed port of all addresses.
+fn has_plain_ports() -> bool {
+    crate::kube_minor() < 23
+}
+
 fn flag(name: &str, value: impl Display) -> String {
     format!("--{name}={value}")
 }
@@ -280,8 +293,14 @@ fn audit_policy() -> serde_json::Value {
 }
 
 fn scheduler_config(kubeconfig: &Path) -> serde_json::Value {
+    let version = match crate::kube_minor() {
+        ..22 => "v1beta1",
+        22..25 => "v1beta2",
+        _ => "v1",
+    };
+    let preference = json!([{"name": "NodeAffinity", "weight": 100}]);
     json!({
-        "apiVersion": "kubescheduler.config.k8s.io/v1",
+        "apiVersion": format!("kubescheduler.config.k8s.io/{version}"),
         "kind": "KubeSchedulerConfiguration",
         "clientConnection": {"kubeconfig": kubeconfig, "qps": 2000, "burst": 4000},
         "leaderElection": {"leaderElect": false},
@@ -289,7 +308,7 @@ fn scheduler_config(kubeconfig: &Path) -> serde_json::Value {
         "podMaxBackoffSeconds": 1,
         "profiles": [{
             "schedulerName": "default-scheduler",
-            "plugins": {"multiPoint": {"enabled": [{"name": "NodeAffinity", "weight": 100}]}},
+            "plugins": {"score": {"disabled": [{"name": "NodeAffinity"}], "enabled": preference}},
         }],
     })
 }

@@ -41,7 +41,7 @@ impl Tasks {
                 self.watch(&deployment.uid, surge::watch(client, deployment.clone(), to));
             }
             Command::UnwatchSurge { deployment } => drop(self.watches.remove(&deployment.uid)),
-            Command::WatchBudgets => self.watch("", watch::budgets(Api::all(client), to)),
+            Command::WatchBudgets => self.watch("", watch::budgets(run.driver.connection.clone(), to)),
             Command::WatchElsewhere { namespaces } => {
                 for namespace in namespaces {
                     self.watch("", watch::elsewhere(client.clone(), namespace, to.clone()));

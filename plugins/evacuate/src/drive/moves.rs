@@ -4,15 +4,13 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, Client, Error, api::DeleteParams};
 use upkeep::{deletion, report::ObjRef};
 
-use crate::gather::access::Eviction as Support;
-
 /// How to evict and delete pods.
 #[derive(Debug, Clone, Copy)]
 pub struct Moves {
     /// `--grace-period` in seconds, if given.
     pub grace: Option<i64>,
     /// The version of the eviction API that the server supports.
-    pub support: Support,
+    pub support: Option<&'static str>,
 }
 
 impl Moves {
@@ -21,10 +19,7 @@ impl Moves {
     /// # Errors
     /// The server's.
     pub async fn evict(&self, client: &Client, pod: &ObjRef, dry_run: bool) -> Result<(), Error> {
-        let version = match self.support {
-            Support::Served(version) => version,
-            Support::Absent => "policy/v1",
-        };
+        let version = self.support.unwrap_or("policy/v1");
         let options = self.options(pod, None, dry_run);
         deletion::evict(client, version, namespace(pod), &pod.name, &options).await
     }

@@ -178,7 +178,7 @@ impl RunBackup {
         let mut findings = Vec::new();
         if !left.is_empty() {
             let it = if left.len() == 1 { "it" } else { "them" };
-            let text = format!("the backup in {folder} has {}", plural(left.len(), "deleted object"));
+            let text = format!("the backup has {}", plural(left.len(), "deleted object"));
             let finding = Finding::info("saved", text).about(left);
             findings.push(finding.hint(format!("'{apply}' restores {it}")));
         }
@@ -187,10 +187,7 @@ impl RunBackup {
                 1 => ("it", "it is"),
                 _ => ("them", "they are"),
             };
-            let text = format!(
-                "the backup in {folder} has {}",
-                plural(leaving.len(), "Terminating object")
-            );
+            let text = format!("the backup has {}", plural(leaving.len(), "Terminating object"));
             let finding = Finding::info("saved-leaving", text).about(leaving);
             findings.push(finding.hint(format!("once {is} deleted, '{apply}' restores {it}")));
         }

@@ -15,13 +15,13 @@ use kube::{
 };
 use serde::de::DeserializeOwned;
 use upkeep::{
-    client::{Item, fewer},
+    client::{Connection, Item, fewer},
     error::{describe, is_too_large},
 };
 
 use crate::{
     engine::event::{Change, EventKind},
-    facts::{Attachment, Node, Pod},
+    facts::{Attachment, Budget, Node, Pod},
     gather::Nodes,
 };
 
@@ -173,8 +173,17 @@ pub async fn pods(api: Api<Item<core::Pod>>, node: String, selector: Option<Stri
 }
 
 /// Watches all disruption budgets.
-pub async fn budgets(api: Api<Item<PodDisruptionBudget>>, to: Sender) {
-    if follow(api, watcher::Config::default(), &to, EventKind::Budgets, None).await {
+pub async fn budgets(connection: Connection, to: Sender) {
+    let api: Api<Item<PodDisruptionBudget>> = Api::all(connection.client.clone());
+    let served = |budget: Budget| budget.served_by(&connection);
+    let tell = |change: Change<Budget>| {
+        EventKind::Budgets(match change {
+            Change::Listed(all) => Change::Listed(all.into_iter().map(served).collect()),
+            Change::Applied(one) => Change::Applied(served(one)),
+            gone @ Change::Gone(_) => gone,
+        })
+    };
+    if follow(api, watcher::Config::default(), &to, tell, None).await {
         drop(to.send(EventKind::Unwatchable {
             resource: "poddisruptionbudgets.policy",
             consequence: "evacuate notices late when a budget allows evictions again",

@@ -106,10 +106,11 @@ impl State {
         if self.surge_failed(key) {
             return "; its surge was given up";
         }
-        if !self
-            .pods
-            .get(key)
-            .is_some_and(|entry| may_surge(&entry.pod, &self.workloads))
+        if self.lacks_surge
+            || !self
+                .pods
+                .get(key)
+                .is_some_and(|entry| may_surge(&entry.pod, &self.workloads))
         {
             return "";
         }

@@ -12,10 +12,12 @@
 //! empty node. [`terminating`]: what Terminating pods wait for. [`partial`]: pods that stay on purpose. [`publish`]:
 //! reports progress in the cluster. [`ending`]: undoes what is unfinished.
 //!
-//! [`reply`] classifies all responses. [`reconcile`] runs surges and fences.
+//! [`reply`] classifies all responses. [`reconcile`] runs surges and fences. [`backends`] orders the pods
+//! that others need.
 
 mod after_drain;
 mod answer;
+pub mod backends;
 mod blocked;
 mod budgets;
 pub mod clock;
@@ -114,6 +116,9 @@ pub struct State {
     needs_budgets: bool,
     workloads: Workloads,
     surges: Vec<Surge>,
+    /// The server is too old for a surge.
+    lacks_surge: bool,
+    order: backends::Order,
     elsewhere: BTreeMap<Uid, Pod>,
     before: BTreeSet<Uid>,
     calls: BTreeMap<RequestId, PendingRequest>,
@@ -150,8 +155,11 @@ impl State {
         });
         let deadline = settings.options.timeout.map(|limit| now.saturating_add(millis(limit)));
         let mut out = Vec::new();
-        if settings.options.wait_replacements.is_some() && !plan.namespaces.is_empty() {
-            let namespaces = plan.namespaces;
+        let mut namespaces = plan.namespaces;
+        if settings.options.wait_replacements.is_none() && !plan.order.last_admits {
+            namespaces.retain(|name| plan.order.first.iter().any(|first| first.namespace() == name));
+        }
+        if !namespaces.is_empty() {
             out.push(Command::WatchElsewhere { namespaces });
         }
         Self {
@@ -162,6 +170,8 @@ impl State {
             needs_budgets: plan.needs_budgets,
             workloads: plan.workloads,
             surges: plan.surges.into_iter().map(Surge::new).collect(),
+            lacks_surge: plan.lacks_surge,
+            order: plan.order,
             before: plan.before,
             warned: plan.warned,
             jitter: Jitter::new(settings.seed),
@@ -246,6 +256,7 @@ impl State {
             self.wake_at(deadline);
         }
         if self.ending.is_none() {
+            self.walk_backends();
             self.walk_nodes();
             self.pump();
         } else {

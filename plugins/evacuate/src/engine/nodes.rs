@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{
     State, Step, Target,
     event::{Command, Millis, Note, Outcome, Stage},
-    fence::machine::Machine,
+    fence::{SLOW_DETACH, machine::Machine},
     pods::{Entry, Progress},
     reconcile::ControlLoop,
     states::NodeState,
@@ -118,6 +118,7 @@ impl State {
                     }
                     self.publish(index, Stage::Begun);
                 }
+                NodeState::Draining if self.moving_backend().is_some_and(|(_, node)| node == index) => {}
                 NodeState::Draining if !self.pods.pending(&name) => {
                     self.nodes[index].phase = NodeState::Confirming;
                     self.nodes[index].wants_list = true;
@@ -177,6 +178,15 @@ impl State {
         self.nodes[index].attached = self.volumes_of(index);
         if self.settings.options.wait_detach && !self.nodes[index].attached.is_empty() {
             self.nodes[index].phase = NodeState::Detaching;
+            if self.nodes[index]
+                .target
+                .fence
+                .as_ref()
+                .is_some_and(|fence| !fence.by_taint)
+            {
+                let (node, text) = (name.clone(), format!("waiting: {SLOW_DETACH}"));
+                self.tell(Note::Waiting { node, text });
+            }
             self.out.push(Command::WatchAttachments { node: name });
         } else {
             self.detached(index);

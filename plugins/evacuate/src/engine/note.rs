@@ -51,6 +51,8 @@ pub enum Note {
     Skipped { pod: ObjRef },
     /// The node waits for Jobs to finish, or has stopped waiting for them.
     WaitingForJobs { node: String, text: String },
+    /// The node waits for something that is not on it.
+    Waiting { node: String, text: String },
     /// The grace period of a pod is over, but finalizers hold it.
     HeldByFinalizers {
         pod: ObjRef,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::report::ObjRef;
 
-use super::{fence, surge};
+use super::{backends, fence, surge};
 use crate::facts::{Budget, Uid, Workloads};
 
 #[derive(Debug, Clone, Default)]
@@ -45,6 +45,9 @@ pub struct Plan {
     pub before: BTreeSet<Uid>,
     /// Deployments whose pods may be replaced by a surge.
     pub surges: Vec<surge::Planned>,
+    /// The server is too old for a surge.
+    pub lacks_surge: bool,
+    pub order: backends::Order,
     /// Namespaces of the pods to be evicted.
     pub namespaces: Vec<String>,
 }

@@ -307,10 +307,11 @@ impl Pods {
     }
 
     /// The lowest priority on the node: with `--order=priority` nothing above it is evicted. Pods that may finish first
-    /// do not count.
-    pub fn lowest_priority(&self, node: &str) -> Option<i32> {
+    /// do not count, nor those that leave `last`.
+    pub fn lowest_priority(&self, node: &str, last: &[Uid]) -> Option<i32> {
         self.of(node)
             .filter(|(_, e)| e.progress.pending() && e.progress != Progress::WaitingForJob)
+            .filter(|(key, _)| !last.contains(&key.uid))
             .map(|(_, e)| e.pod.priority)
             .min()
     }

@@ -35,6 +35,9 @@ pub trait Reconcile {
     /// The request that reads the state.
     fn look(&self) -> Self::Act;
 
+    /// That request is sent now.
+    fn looking(&mut self, _now: Millis) {}
+
     /// The next step. `None`: the object no longer exists.
     fn next(&mut self, snapshot: Option<&Self::Snapshot>, now: Millis) -> Next<Self::Act, Self::End>;
 
@@ -89,6 +92,7 @@ impl<M: Reconcile> ControlLoop<M> {
     /// Begins a read.
     pub fn look(&mut self, now: Millis) -> M::Act {
         (self.looked, self.look_at) = (now, Millis::MAX);
+        self.machine.looking(now);
         let act = self.machine.look();
         self.asked = Some(act.clone());
         act
@@ -239,9 +243,8 @@ mod tests {
         assert!(pauses[1] > 0 && pauses[3] > pauses[1], "{pauses:?}");
     }
 
-    #[test]
-    fn news_during_a_read_may_be_newer_than_its_result() {
-        let off = Snapshot {
+    fn off() -> Snapshot {
+        Snapshot {
             uid: "u".into(),
             version: "1".into(),
             ready: Ready::Unknown,
@@ -250,7 +253,26 @@ mod tests {
             renewed: Some(5),
             unheard: None,
             silent: Some((1, 5)),
-        };
+        }
+    }
+
+    #[test]
+    fn neither_a_late_response_nor_an_outage_counts_as_a_watch_of_the_lease() {
+        let mut control = begun();
+        control.read(Some(&off()), 20_000);
+        assert!(!control.machine.is_certain());
+        control.look(20_000);
+        control.answered(&Reply::Lost("down".into()), 20_000);
+        for (at, is_certain) in [(30_000, false), (40_999, false), (41_000, true)] {
+            control.look(at);
+            control.read(Some(&off()), at);
+            assert_eq!(control.machine.is_certain(), is_certain, "{at}");
+        }
+    }
+
+    #[test]
+    fn news_during_a_read_may_be_newer_than_its_result() {
+        let off = off();
         let mut control = begun();
         control.read(Some(&off), 1_020);
         assert_eq!(control.due(), Some(1_020 + WITHOUT_NEWS));

@@ -55,7 +55,9 @@ impl State {
             let name = self.nodes[index].target.name.clone();
             // Nothing runs on a machine that is powered off, so the order does not matter there.
             let ordered = self.settings.options.by_priority && !self.is_off(&name);
-            let tier = ordered.then(|| self.pods.lowest_priority(&name)).flatten();
+            let tier = ordered
+                .then(|| self.pods.lowest_priority(&name, &self.order.last))
+                .flatten();
             for key in self.candidates(&name, tier) {
                 if self.in_flight >= self.settings.options.concurrency {
                     return;
@@ -70,7 +72,7 @@ impl State {
         let mut due = Vec::new();
         let mut later: Option<Millis> = None;
         for (key, entry) in self.pods.of(node) {
-            if tier.is_some_and(|t| entry.pod.priority > t) {
+            if !self.has_turn(key, entry.pod.priority, tier) {
                 continue;
             }
             if entry.progress.sendable(self.now) {
@@ -101,6 +103,13 @@ impl State {
         // A pod that waits for its surge must not use the disruption that another surge has made possible under the
         // same budget.
         if has_budget && self.surges(key) {
+            return;
+        }
+        if has_budget && self.order.only_by_surge.contains(&key.uid) {
+            self.hold(
+                key,
+                "its surge failed, and without this webhook its replacement cannot start".into(),
+            );
             return;
         }
         if !budgets.is_empty() {

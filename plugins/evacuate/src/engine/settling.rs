@@ -109,6 +109,11 @@ impl State {
     /// The controllers that still miss Ready replacements: `1 pod of ReplicaSet shop/web-5d9c`. Finished pods, and pods
     /// without a controller that keeps a number of pods running, are not replaced.
     fn missing_replacements(&self) -> Vec<String> {
+        self.missing(|pod| pod.ready)
+    }
+
+    /// The same for replacements that pass this test.
+    pub(super) fn missing(&self, counts: fn(&Pod) -> bool) -> Vec<String> {
         let mut wanted = BTreeMap::<&str, (String, usize)>::new();
         for departed in self.pods.departed.iter().filter(|d| !d.finished && d.verb.is_some()) {
             let owner = departed.owner.as_ref();
@@ -120,7 +125,7 @@ impl State {
         }
         let ours: BTreeSet<&str> = self.nodes.iter().map(|n| n.target.name.as_str()).collect();
         for pod in self.elsewhere.values() {
-            let fresh = pod.ready && pod.deletion.is_none() && !self.before.contains(&pod.uid);
+            let fresh = counts(pod) && pod.deletion.is_none() && !self.before.contains(&pod.uid);
             if fresh
                 && !ours.contains(pod.node.as_str())
                 && let Some((_, left)) = pod.owner.as_ref().and_then(|o| wanted.get_mut(o.uid.as_str()))

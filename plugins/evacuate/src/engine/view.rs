@@ -4,6 +4,7 @@ use upkeep::report::ObjRef;
 
 use super::{
     OwnCordon, PendingRequest, State,
+    backends::First,
     event::{Departed, Millis},
     nodes::Node,
     partial::{CAME_BACK, PASSED_OVER},
@@ -198,7 +199,10 @@ impl State {
                 let reason = "the API server is throttling requests (429)";
                 (PodState::NotStarted, reason.into())
             }
-            (Progress::Planned, None) => (PodState::NotStarted, String::new()),
+            (Progress::Planned, None) => (
+                PodState::NotStarted,
+                self.backend_before(key).map(First::waiting).unwrap_or_default(),
+            ),
             (Progress::InFlight, _) => match entry.verb {
                 Some(Verb::Delete) => (PodState::Deleting, String::new()),
                 _ => (PodState::Evicting, String::new()),

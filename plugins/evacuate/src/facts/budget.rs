@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::{api::policy::v1 as api, apimachinery::pkg::util::intstr::IntOrString};
 use kube::core::{Selector, SelectorExt};
-use upkeep::{report::ObjRef, ui::plural};
+use upkeep::{client::Connection, report::ObjRef, ui::plural};
 
 use super::{Owner, Pod, Uid, Workload};
 
@@ -76,6 +76,8 @@ pub struct Budget {
     pub disrupted: Vec<String>,
     /// Message of the condition with reason [`SYNC_FAILED`].
     pub sync_failed: Option<String>,
+    /// Read from policy/v1beta1 of a server that has no such condition.
+    pub is_beta: bool,
 }
 
 impl Budget {
@@ -87,6 +89,13 @@ impl Budget {
     /// none (policy/v1).
     pub fn matches(&self, pod: &Pod) -> bool {
         self.selects(&pod.namespace, &pod.labels)
+    }
+
+    /// The budget as this server means it: in policy/v1beta1, an empty selector matches no pod.
+    pub fn served_by(mut self, connection: &Connection) -> Self {
+        self.is_beta = connection.uses_beta_of("policy/v1");
+        self.selector.take_if(|selector| self.is_beta && selector.selects_all());
+        self
     }
 
     /// Whether it applies to the pods that this controller creates.
@@ -174,6 +183,7 @@ impl From<api::PodDisruptionBudget> for Budget {
             expected: status.expected_pods,
             disrupted: status.disrupted_pods.unwrap_or_default().into_keys().collect(),
             sync_failed: failed.map(|c| c.message.clone()),
+            is_beta: false,
         }
     }
 }

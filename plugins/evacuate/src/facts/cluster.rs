@@ -7,11 +7,12 @@ use k8s_openapi::{
     jiff::Timestamp,
 };
 use upkeep::{
+    about::Minor,
     client::Lost,
     report::{ObjRef, Seen},
 };
 
-use super::{Budget, Claim, Jobs, Node, Pod, Scaling, Uid, Workloads, surge::MARK};
+use super::{Budget, Claim, Jobs, Node, Pod, Scaling, Services, Uid, Webhook, Workloads, surge::MARK};
 
 /// An object of which only the metadata was read.
 #[derive(Debug, Clone)]
@@ -24,22 +25,6 @@ pub struct Meta {
     pub name: String,
     /// `metadata.annotations`, without the large ones.
     pub annotations: BTreeMap<String, String>,
-}
-
-/// An admission webhook that intercepts evictions.
-#[derive(Debug, Clone)]
-pub struct Webhook {
-    /// The webhook configuration that contains it.
-    pub configuration: ObjRef,
-    pub name: String,
-    /// Whether it may change the request, for example into a dry run.
-    pub mutating: bool,
-    /// failurePolicy Fail: if it does not respond, the server rejects the eviction.
-    pub fails_closed: bool,
-    /// Namespace and name of its service; `None` for a URL.
-    pub service: Option<(String, String)>,
-    /// Nodes on which ready endpoints of that service run.
-    pub backends: Seen<Vec<String>>,
 }
 
 #[derive(Debug, Clone)]
@@ -125,6 +110,8 @@ pub struct Partial {
 pub struct Facts {
     /// `--confirm-off`: the user has checked the machines of these nodes.
     pub confirmed_off: Vec<String>,
+    /// The Kubernetes release of the server, if it is known.
+    pub release: Option<Minor>,
     /// When the cluster was read.
     pub now: Timestamp,
     /// The nodes to be drained, in the order of the command line.
@@ -148,7 +135,9 @@ pub struct Facts {
     pub workloads: Workloads,
     /// Jobs in the namespaces of Job pods on the nodes to be drained.
     pub jobs: Seen<Jobs>,
+    /// Those that review new pods, or requests of the drain.
     pub webhooks: Seen<Vec<Webhook>>,
+    pub services: Services,
     /// Read only with `--delete`, or if a pod on the nodes to be drained has claims.
     pub volumes: Seen<Volumes>,
     /// Volumes that are attached to the nodes to be drained; read only with `--delete` or for unreachable nodes.
@@ -158,7 +147,7 @@ pub struct Facts {
     pub maintenances: BTreeMap<String, String>,
     /// Read only with `--surge`, or if an earlier run with it may have left something.
     pub scaling: Option<Scaling>,
-    /// Labels of namespaces by name; read only if a pod affinity term selects by them.
+    /// Labels of namespaces by name; read only if a pod affinity term or a webhook selects by them.
     pub namespaces: Seen<BTreeMap<String, BTreeMap<String, String>>>,
     /// Maximum number of volumes, by node and CSI driver; read only if a pod on the nodes to be drained has such volumes.
     pub volume_limits: Seen<BTreeMap<String, BTreeMap<String, i64>>>,

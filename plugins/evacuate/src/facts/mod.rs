@@ -2,6 +2,7 @@
 //!
 //! API types are converted to the few fields that the rules need, so that 5,000 pods need little memory.
 
+mod backends;
 mod budget;
 mod cluster;
 mod deployment;
@@ -15,8 +16,9 @@ mod scaling;
 pub mod surge;
 mod workload;
 
+pub use backends::{Endpoint, Extension, Review, Service, Services, Webhook};
 pub use budget::{Budget, Threshold, Unhealthy};
-pub use cluster::{Attachment, Claimed, Facts, Meta, Partial, Silence, Volume, Volumes, Webhook};
+pub use cluster::{Attachment, Claimed, Facts, Meta, Partial, Silence, Volume, Volumes};
 pub use deployment::{Deployment, Scaler};
 pub use job::{JOB, Job, Jobs};
 pub use node::{CORDONED, Node, OUT_OF_SERVICE, OUT_OF_SERVICE_TAINT, OutOfService};

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::APIResourceList;
 use upkeep::{
     Error, Result,
     access::Right,
-    client::{Connection, Server},
+    client::Connection,
     ui::{command, list},
 };
 
@@ -75,71 +74,4 @@ pub async fn require(
         "ask for these permissions (docs/rbac has ClusterRoles for evacuate), or list yours with '{}'",
         command("kubectl auth can-i --list", [])
     )))
-}
-
-/// Whether and how this server evicts pods.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Eviction {
-    /// Group and version of the Eviction object.
-    Served(&'static str),
-    /// Pods can only be deleted.
-    Absent,
-}
-
-/// Whether pods have an eviction subresource, and in which version. Kubernetes 1.22 introduced policy/v1; older servers
-/// are asked.
-///
-/// # Errors
-/// The server's.
-pub async fn eviction_support(connection: &Connection, server: &Server) -> Result<Eviction> {
-    if server.is_at_least(1, 22) {
-        return Ok(Eviction::Served("policy/v1"));
-    }
-    let resources = connection
-        .client
-        .list_core_api_resources("v1")
-        .await
-        .map_err(|e| connection.explain(&e))?;
-    Ok(read_support(&resources))
-}
-
-fn read_support(list: &APIResourceList) -> Eviction {
-    let found = list
-        .resources
-        .iter()
-        .find(|r| r.name == "pods/eviction" && r.kind == "Eviction");
-    match found.map(|r| (r.group.as_deref(), r.version.as_deref())) {
-        None => Eviction::Absent,
-        Some((Some("policy"), Some("v1beta1"))) => Eviction::Served("policy/v1beta1"),
-        Some(_) => Eviction::Served("policy/v1"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use k8s_openapi::apimachinery::pkg::apis::meta::v1::APIResource;
-
-    use super::*;
-
-    fn list(version: Option<&str>) -> APIResourceList {
-        let eviction = version.map(|version| APIResource {
-            name: "pods/eviction".into(),
-            kind: "Eviction".into(),
-            group: Some("policy".into()),
-            version: Some(version.into()),
-            ..APIResource::default()
-        });
-        APIResourceList {
-            group_version: "v1".into(),
-            resources: eviction.into_iter().collect(),
-        }
-    }
-
-    /// Only the newest of the three still exists as a server, so the discovery document stands in for the others.
-    #[test]
-    fn v1_v2_v3_the_eviction_version_is_discovered() {
-        assert_eq!(read_support(&list(None)), Eviction::Absent);
-        assert_eq!(read_support(&list(Some("v1"))), Eviction::Served("policy/v1"));
-        assert_eq!(read_support(&list(Some("v1beta1"))), Eviction::Served("policy/v1beta1"));
-    }
 }

@@ -1,5 +1,5 @@
 //! Objects that are read only if the first lists show a need: volumes if pods have claims, Jobs if their pods run on the
-//! nodes, endpoints if webhooks intercept evictions. Also other controllers that work on the nodes.
+//! nodes. Also other controllers that work on the nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,6 @@ use k8s_openapi::{
         batch::v1 as batch,
         coordination::v1::Lease,
         core::v1::{Namespace, PersistentVolume, PersistentVolumeClaim},
-        discovery::v1::EndpointSlice,
         storage::v1::CSINode,
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
@@ -26,22 +25,15 @@ use crate::{
 const LEASE_NAMESPACE: &str = "medik8s-leases";
 
 pub async fn complete(lists: &Lists, facts: &mut Facts, delete: bool) -> Result<()> {
-    let mut hooks = std::mem::take(&mut facts.webhooks);
     let needs_volumes = delete || facts.on_targets().any(|pod| !pod.claims.is_empty());
     let of_jobs = facts.on_targets().filter(|pod| jobs::may_finish(pod));
     let job_namespaces: BTreeSet<&str> = of_jobs.map(|pod| pod.namespace.as_str()).collect();
-    let (volumes, jobs, (), maintenances, leases) = futures::join!(
+    let (volumes, jobs, maintenances, leases) = futures::join!(
         only_if(needs_volumes, volumes(lists)),
         running_jobs(lists, &job_namespaces),
-        async {
-            if let Seen::Known(hooks) = &mut hooks {
-                futures::future::join_all(hooks.iter_mut().map(|hook| backends(lists, hook))).await;
-            }
-        },
         maintenances(lists),
         leases(lists),
     );
-    facts.webhooks = hooks;
     facts.volumes = volumes?;
     facts.jobs = jobs?;
     let (namespaces, limits) = futures::try_join!(namespaces(lists, facts), volume_limits(lists, facts))?;
@@ -76,9 +68,17 @@ async fn volumes(lists: &Lists) -> Result<Seen<Volumes>> {
     }))
 }
 
-/// Labels of namespaces, if a pod affinity term selects by them.
+/// Labels of namespaces, if a pod affinity term selects by them, or a webhook that has no backend on other nodes.
 async fn namespaces(lists: &Lists, facts: &Facts) -> Result<Seen<BTreeMap<String, BTreeMap<String, String>>>> {
-    if !facts.pods.iter().any(|pod| pod.scheduling.looks_at_namespaces()) {
+    let is_at_risk =
+        |hook: &&Webhook| hook.service.is_some() && hook.backends.items().iter().all(|node| facts.is_target(node));
+    let for_webhook = facts
+        .webhooks
+        .items()
+        .iter()
+        .filter(is_at_risk)
+        .any(Webhook::selects_namespaces);
+    if !for_webhook && !facts.pods.iter().any(|pod| pod.scheduling.looks_at_namespaces()) {
         return Ok(Seen::default());
     }
     let labels = |meta: ObjectMeta| (meta.name.unwrap_or_default(), meta.labels.unwrap_or_default());
@@ -116,28 +116,6 @@ impl From<PersistentVolume> for Volume {
             node_affinity: spec.node_affinity.and_then(|a| a.required),
         }
     }
-}
-
-/// Reads on which nodes ready endpoints of the webhook's service run.
-async fn backends(lists: &Lists, hook: &mut Webhook) {
-    let Some((namespace, service)) = &hook.service else {
-        return;
-    };
-    let api: Api<Item<EndpointSlice>> = Api::namespaced(lists.client(), namespace);
-    let params = ListParams::default().labels(&format!("kubernetes.io/service-name={service}"));
-    hook.backends = match api.list(&params).await {
-        Ok(slices) => {
-            let endpoints = slices.items.into_iter().flat_map(|s| s.into_inner().endpoints);
-            let ready = endpoints.filter(|e| e.conditions.as_ref().is_none_or(|c| c.ready != Some(false)));
-            // An endpoint outside the cluster has no node, but is a backend as well.
-            Seen::Known(ready.map(|e| e.node_name.unwrap_or_default()).collect())
-        }
-        Err(error) => Seen::Unknown {
-            verb: "list",
-            resource: "endpointslices.discovery.k8s.io".into(),
-            reason: upkeep::error::describe(&error),
-        },
-    };
 }
 
 /// Names of NodeMaintenance objects (node-maintenance-operator), by node.

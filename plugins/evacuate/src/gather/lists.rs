@@ -82,22 +82,33 @@ impl Lists {
     /// Objects of a custom resource, in one namespace or everywhere; none if they cannot be read. Most clusters do not have
     /// the kinds that evacuate looks for.
     pub async fn custom(&self, kind: &GroupVersionKind, plural: &str, namespace: Option<&str>) -> Vec<DynamicObject> {
+        self.of_kind(kind, plural, namespace, Some).await.unwrap_or_default()
+    }
+
+    /// What `keep` keeps of the objects of any kind.
+    ///
+    /// # Errors
+    /// The server's.
+    pub async fn of_kind<K: DeserializeOwned + Clone, T>(
+        &self,
+        kind: &GroupVersionKind,
+        plural: &str,
+        namespace: Option<&str>,
+        keep: impl Fn(K) -> Option<T>,
+    ) -> kube::Result<Vec<T>> {
         let resource = ApiResource::from_gvk_with_plural(kind, plural);
         let path = Request::new(DynamicObject::url_path(&resource, namespace));
         let fetch = async |params: ListParams| {
             let request = path.list(&params).map_err(kube::Error::BuildRequest)?;
-            self.client()
-                .request::<ObjectList<Decoded<DynamicObject>>>(request)
-                .await
+            self.client().request::<ObjectList<Decoded<K>>>(request).await
         };
-        let read = |place, found: Decoded<DynamicObject>| {
+        let read = |place, found: Decoded<K>| {
             if let Some(unread) = &found.unread {
                 self.note(place, unread, &kind.kind, &kind.group, found.name);
             }
-            found.object
+            found.object.and_then(&keep)
         };
-        let found = pages(fetch, ListParams::default(), self.chunk, read).await;
-        found.unwrap_or_default()
+        pages(fetch, ListParams::default(), self.chunk, read).await
     }
 
     pub fn client(&self) -> Client {

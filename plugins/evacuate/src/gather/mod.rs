@@ -8,6 +8,7 @@ mod lists;
 pub mod locks;
 mod owners;
 pub mod sandboxes;
+mod services;
 pub mod surge;
 pub mod unreachable;
 mod webhooks;
@@ -17,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::{
     StreamExt as _, TryStreamExt as _,
-    future::{join, join_all, join3, try_join, try_join3},
+    future::{join_all, join3, try_join, try_join3},
     stream,
 };
 use k8s_openapi::{
@@ -50,10 +51,14 @@ const AT_ONCE: usize = 16;
 pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -> Result<Facts> {
     let lists = Lists::new(connection, options.chunk);
     let pods = lists.seen_all::<core::Pod, _>(Pod::from);
-    let budgets = lists.seen_all::<PodDisruptionBudget, _>(Budget::from);
+    let budgets = lists.seen_all::<PodDisruptionBudget, _>(|budget| Budget::from(budget).served_by(connection));
     let needed = try_join3(first_targets(&lists, options), pods, budgets);
-    let useful = join(lists.seen_all::<core::Node, _>(Node::from), webhooks::webhooks(&lists));
-    let (needed, (nodes, hooks), claims) = join3(needed, useful, Claims::read(locks)).await;
+    let useful = join3(
+        lists.seen_all::<core::Node, _>(Node::from),
+        webhooks::webhooks(&lists),
+        services::endpoints(&lists),
+    );
+    let (needed, (nodes, hooks, endpoints), claims) = join3(needed, useful, Claims::read(locks)).await;
     let ((first, pods, budgets), nodes) = (needed?, nodes?);
     let targets = targets(&lists, first, &options.names, &nodes).await?;
     let (pods, elsewhere) = match pods {
@@ -77,6 +82,8 @@ pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -
         ..Facts::default()
     };
     facts.selected = selected(&lists, options, &facts.targets).await?;
+    facts.services.endpoints = endpoints?;
+    services::complete(&lists, &mut facts).await?;
     let kinds = owners::kinds(&facts);
     let details = details::complete(&lists, &mut facts, options.delete);
     let ((), (daemon_sets, controllers)) = try_join(details, owners::owners(&lists, &kinds)).await?;
@@ -182,6 +189,7 @@ async fn selected(lists: &Lists, options: &Options, targets: &[Node]) -> Result<
     Ok(Some(found.into_iter().map(|pod| pod.uid).collect()))
 }
 
+const NO_BACKENDS_KNOWN: &str = "evacuate may evict the last backend of a webhook or an API";
 const NO_ROOM_KNOWN: &str = "evacuate cannot determine whether the pods fit on other nodes";
 
 /// One finding for each kind of object that could not be read, with the consequence.
@@ -199,8 +207,11 @@ pub fn gaps(facts: &Facts) -> Vec<Finding> {
         ),
         (
             facts.webhooks.unknown(),
-            "evacuate does not check webhooks that intercept evictions",
+            "evacuate does not check webhooks that review evictions or new pods",
         ),
+        (facts.services.endpoints.unknown(), NO_BACKENDS_KNOWN),
+        (facts.services.apis.unknown(), NO_BACKENDS_KNOWN),
+        (facts.services.conversions.unknown(), NO_BACKENDS_KNOWN),
         (
             facts.jobs.unknown(),
             "evacuate cannot determine which Jobs fail without their pods",

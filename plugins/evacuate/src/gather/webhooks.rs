@@ -1,25 +1,23 @@
-//! Reads admission webhooks that intercept evictions.
+//! Reads admission webhooks that review new pods, or requests of the drain.
 
 use k8s_openapi::{
     api::admissionregistration::v1::{MutatingWebhookConfiguration, ValidatingWebhookConfiguration},
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
 use serde::Serialize;
-use serde_json::Value;
+
 use upkeep::{
     Result,
-    discovery::Kind,
     report::{ObjRef, Seen},
-    webhooks::{Backend, Labels, Match, covers, selects},
 };
 
-use super::Lists;
-use crate::facts::Webhook;
+use super::{Lists, services::service_in};
+use crate::facts::{Review, Webhook};
 
 const VALIDATING: &str = "validatingwebhookconfiguration.admissionregistration.k8s.io";
 const MUTATING: &str = "mutatingwebhookconfiguration.admissionregistration.k8s.io";
 
-/// Validating and mutating webhooks. `details` adds their endpoints.
+/// Validating and mutating webhooks. `services` adds their endpoints.
 pub async fn webhooks(lists: &Lists) -> Result<Seen<Vec<Webhook>>> {
     let validating = |object: ValidatingWebhookConfiguration| of(VALIDATING, object.metadata, object.webhooks);
     let mutating = |object: MutatingWebhookConfiguration| of(MUTATING, object.metadata, object.webhooks);
@@ -35,26 +33,20 @@ fn of(kind: &str, metadata: ObjectMeta, webhooks: Option<Vec<impl Serialize>>) -
     let (name, uid) = (metadata.name.unwrap_or_default(), metadata.uid.unwrap_or_default());
     let entries = webhooks.into_iter().flatten();
     let entries = entries.filter_map(|webhook| serde_json::to_value(webhook).ok());
-    let webhooks = entries.filter(intercepts_evictions).map(|entry| Webhook {
+    let webhooks = entries.map(|entry| Webhook {
         configuration: ObjRef::cluster(kind, &name, &uid),
         name: entry["name"].as_str().unwrap_or_default().to_owned(),
         mutating: kind == MUTATING,
         fails_closed: entry["failurePolicy"] != "Ignore",
-        service: match Backend::of(&entry["clientConfig"]) {
-            Some(Backend::Service { namespace, name }) => Some((namespace, name)),
-            _ => None,
-        },
+        service: service_in(&entry["clientConfig"]),
         backends: Seen::default(),
+        entry,
     });
-    webhooks.collect()
-}
-
-fn intercepts_evictions(webhook: &Value) -> bool {
-    let pods = Kind {
-        plural: "pods".into(),
-        namespaced: true,
-        ..Kind::default()
+    let matters = |hook: &Webhook| {
+        Review::START
+            .into_iter()
+            .chain(Review::DRAIN)
+            .any(|review| hook.reviews(review))
     };
-    // The object of the request is the Eviction, which has no labels.
-    covers(webhook, &pods, "eviction", "CREATE") && selects(&webhook["objectSelector"], &Labels::new()) != Match::No
+    webhooks.filter(matters).collect()
 }

@@ -76,6 +76,10 @@ fn longer(pods: &[PodPlan], options: &Options, silent: bool) -> String {
             "a blocked pod may never be allowed to leave",
         ),
         (any(|p| p.when == When::Surge), "replacements must be Ready first"),
+        (
+            any(|p| p.is_backend && p.when == When::Now),
+            "backends that other pods need leave alone",
+        ),
         (any(|p| p.when == When::AfterJob), jobs.as_str()),
         (any(|p| p.has_finalizers), "finalizers block the deletion of pods"),
         (silent, "a kubelet has stopped reporting"),
@@ -113,6 +117,7 @@ mod tests {
             stops_in: seconds,
             priority,
             has_finalizers: false,
+            is_backend: false,
         }
     }
 

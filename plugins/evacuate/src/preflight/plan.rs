@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use upkeep::client::Feature;
+
 use super::{
     budgets::{BudgetPlan, When},
     preview::{PodPlan, Preview, left_out_of},
@@ -65,6 +67,8 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
         baseline: baseline.collect(),
         before: existing(facts, preview),
         surges: preview.surges.clone(),
+        lacks_surge: Feature::DeletionCost.is_missing(facts.release),
+        order: preview.order.clone(),
         namespaces: namespaces.into_iter().collect(),
     }
 }

@@ -8,6 +8,7 @@ use upkeep::{
 };
 
 use super::{
+    backends,
     budgets::{self, BudgetPlan, When},
     capacity::{self, Fit},
     critical, duration,
@@ -17,7 +18,7 @@ use super::{
     webhooks,
 };
 use crate::{
-    engine::surge::Planned,
+    engine::{backends::Order, surge::Planned},
     facts::{Claimed, Facts, Node, Pod, Ready, Uid},
     rules::{
         filters::{self, PodVerdict},
@@ -48,6 +49,8 @@ pub struct PodPlan {
     pub priority: i32,
     /// Whether it has finalizers other than that of the Job controller.
     pub has_finalizers: bool,
+    /// Whether it is among the last backends of a webhook, an API or DNS.
+    pub is_backend: bool,
 }
 
 impl PodPlan {
@@ -74,6 +77,8 @@ pub struct Preview {
     pub forced: Vec<ObjRef>,
     /// Unreachable nodes whose pods are force-deleted.
     pub fences: Vec<Fence>,
+    /// Pods that leave before or after the others.
+    pub order: Order,
     /// The most severe first.
     pub findings: Vec<Finding>,
 }
@@ -114,9 +119,14 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     let stays = |pod: &Pod| rules.leaves_to_finish(pod) && !off(pod);
     let moved: Vec<&Pod> = planned.iter().copied().filter(|p| !stays(p)).collect();
     let asked_to_go: Vec<&Pod> = moved.iter().copied().filter(|p| !off(p)).collect();
-    let surges = match settings.verb {
-        Verb::Delete => Surges::default(),
-        _ => surge::surges(facts, &asked_to_go, options.surge, options.on_blocked),
+    let needs = backends::needs(facts, &asked_to_go);
+    let surges = match surge::impossible(facts, options.surge) {
+        Some(refusal) => Surges {
+            findings: vec![refusal],
+            ..Surges::default()
+        },
+        None if settings.verb == Verb::Delete => Surges::default(),
+        None => surge::surges(facts, &asked_to_go, options.surge, options.on_blocked),
     };
     findings.extend(surges.findings);
     let surging: BTreeSet<Uid> = surges.pods.keys().cloned().collect();
@@ -130,10 +140,13 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     consent.check_room(facts, &evicted, &fits, options.on_blocked);
     findings.extend(consent.findings);
     findings.extend(no_room(&moved, &fits));
+    let backends = backends::backends(facts, settings, &needs, &fits, &surging);
+    findings.extend(backends.findings);
+    findings.extend(backends::down(facts, &moved));
     findings.extend(facts.claimed.iter().map(claimed));
     findings.extend(other_managers::other_managers(facts));
     findings.extend(webhooks::eviction_webhooks(facts, &planned));
-    findings.extend(critical::critical(facts, &planned, &surging));
+    findings.extend(critical::critical(facts, &planned, &(&surging | &backends.order.all)));
     findings.extend(owners::orphans(facts, &planned));
     findings.extend(jobs::findings(&moved, &rules.losses, rules.allowed.force));
     if options.delete {
@@ -147,6 +160,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         let (when, budget) = match surge {
             _ if off(pod) && (verdict.goes || fence::is_removed(pod)) => (When::Forced, None),
             _ if waits && jobs::may_finish(pod) => (When::AfterJob, None),
+            _ if backends.refused.contains(&pod.uid) => (When::Blocked, None),
             Some(budget) => (When::Surge, budget.clone()),
             None => consent.pods.get(&pod.uid).cloned().unwrap_or((When::Now, None)),
         };
@@ -163,6 +177,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
             stops_in: if off(pod) { 0 } else { stops_in(pod, settings, facts) },
             priority: pod.priority,
             has_finalizers: pod.has_finalizers(),
+            is_backend: backends.order.all.contains(&pod.uid),
         }
     });
     let pods: Vec<PodPlan> = plans.collect();
@@ -182,6 +197,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         surges: surges.planned,
         forced: surges.forced,
         fences: fences.planned,
+        order: backends.order,
         findings,
     }
 }
@@ -216,7 +232,10 @@ fn grouped(judged: &[(&Pod, PodVerdict)], off: impl Fn(&Pod) -> bool) -> Vec<Fin
         }
     }
     let findings = groups.into_iter();
-    let findings = findings.map(|(r, pods)| Finding::new(r.id, r.severity, r.heading()).about(pods));
+    let findings = findings.map(|(r, pods)| Finding {
+        hint: r.hint(),
+        ..Finding::new(r.id, r.severity, r.heading()).about(pods)
+    });
     findings.collect()
 }
 

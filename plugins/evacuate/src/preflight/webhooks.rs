@@ -2,7 +2,7 @@
 
 use upkeep::report::{Finding, Seen, Severity};
 
-use crate::facts::{Facts, Pod, Webhook};
+use crate::facts::{Facts, Pod, Review, Webhook};
 
 /// Webhooks that are known to intercept evictions: part of the name of the webhook or its configuration, and what it
 /// does.
@@ -31,7 +31,11 @@ const KNOWN: [(&str, &str); 5] = [
 
 /// One finding per webhook; none if no pod is to be evicted.
 pub fn eviction_webhooks(facts: &Facts, planned: &[&Pod]) -> Vec<Finding> {
-    let hooks = facts.webhooks.items().iter().filter(|_| !planned.is_empty());
+    let hooks = facts
+        .webhooks
+        .items()
+        .iter()
+        .filter(|hook| !planned.is_empty() && hook.reviews(Review::EVICTION));
     hooks.map(|hook| judge(hook, facts)).collect()
 }
 
@@ -120,6 +124,7 @@ mod tests {
             name: name.into(),
             mutating: false,
             fails_closed: closed,
+            entry: json!({"rules": [{"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods/eviction"]}]}),
             service: Some(("ops".into(), "guard".into())),
             backends: Seen::Known(backends.iter().map(|b| (*b).to_owned()).collect()),
         }

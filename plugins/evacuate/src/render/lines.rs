@@ -60,7 +60,7 @@ impl Watcher for Lines<'_> {
             other => return talk(self.ui, self.quiet, other),
         };
         if !self.quiet {
-            self.ui.data(&line);
+            self.ui.prose(&line);
         }
     }
 
@@ -82,7 +82,8 @@ impl Watcher for Lines<'_> {
         let nodes = state.node_rows().into_iter().filter(|node| at_work(node.state));
         let nodes: Vec<String> = nodes.map(|n| format!("{} {}", escape(&n.name), n.state)).collect();
         let after = human(state.now() - state.started());
-        self.ui.status(&format!("after {after}: {left} ({})", nodes.join(", ")));
+        self.ui
+            .paragraph(&format!("after {after}: {left} ({})", nodes.join(", ")));
     }
 }
 
@@ -90,12 +91,12 @@ impl Watcher for Lines<'_> {
 pub fn talk(ui: &Ui, quiet: bool, note: &Note) {
     let data = |line: String| {
         if !quiet {
-            ui.data(&line);
+            ui.prose(&line);
         }
     };
     let error = |what: String, text: &str| {
         let label = ui.styles().bad("error:");
-        ui.status(&format!("{label} {what}: {}", escape(text)));
+        ui.paragraph(&format!("{label} {what}: {}", escape(text)));
     };
     let blocked = |budget: &Option<ObjRef>, pod: &ObjRef, blocks: &str, is_blocked: &str| match budget {
         Some(budget) => format!("budget {} {blocks} the eviction of {}", short(budget), short(pod)),
@@ -132,12 +133,14 @@ pub fn talk(ui: &Ui, quiet: bool, note: &Note) {
             ui.warning(&format!("{what} for {}: {}", human(*lasting), escape(text)));
         }
         Note::Surge { deployment, text } if !text.is_empty() => {
-            ui.status(&format!("{deployment}: waiting for {}", escape(text)));
+            ui.paragraph(&format!("{deployment}: waiting for {}", escape(text)));
         }
         Note::Undoing { deployment } => {
-            ui.status(&format!("{deployment}: undoing the surge; this takes a few seconds"));
+            ui.paragraph(&format!("{deployment}: undoing the surge; this takes a few seconds"));
         }
-        Note::WaitingForJobs { node, text } => ui.status(&format!("node/{}: {}", escape(node), escape(text))),
+        Note::WaitingForJobs { node, text } | Note::Waiting { node, text } => {
+            ui.paragraph(&format!("node/{}: {}", escape(node), escape(text)))
+        }
         Note::HeldByFinalizers { pod, text } => {
             ui.warning(&format!(
                 "pod {} is still Terminating after its grace period, held by {}",

@@ -46,7 +46,7 @@ impl<'a> View<'a> {
 impl Watcher for View<'_> {
     fn note(&mut self, note: &Note) {
         match note {
-            Note::Skipped { pod } => self.ui.status(&format!(
+            Note::Skipped { pod } => self.ui.paragraph(&format!(
                 "skipping pod {}: its DeletionTimestamp is older than --skip-wait-for-delete-timeout",
                 short(pod)
             )),

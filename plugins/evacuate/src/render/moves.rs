@@ -62,7 +62,11 @@ pub fn moves<'a>(departed: &'a [Departed], before: &BTreeSet<String>, after: Vec
         pods.reverse();
     }
     let pairs = departed.iter().map(|gone| {
-        let owner = gone.owner.as_ref().filter(|_| !gone.finished);
+        // The pod of a virtual machine finishes when KubeVirt has migrated the machine to a new pod.
+        let owner = gone
+            .owner
+            .as_ref()
+            .filter(|owner| !gone.finished || owner.kind == "VirtualMachineInstance");
         let candidates = owner.and_then(|o| fresh.get_mut(&o.uid));
         let successor = candidates.and_then(|pods| {
             let same = pods.iter().position(|p| p.name == gone.pod.name);
@@ -108,6 +112,19 @@ mod tests {
             finished: false,
             verb: None,
             at: 0,
+        }
+    }
+
+    #[test]
+    fn of_finished_pods_only_that_of_a_migrated_machine_has_a_successor() {
+        for (kind, has_one) in [("VirtualMachineInstance", true), ("Job", false)] {
+            let mut departed = [Departed {
+                finished: true,
+                ..gone("old", "vm")
+            }];
+            departed[0].owner.as_mut().unwrap().kind = kind.into();
+            let found = moves(&departed, &BTreeSet::new(), vec![pod("new", "new", "vm", "n2")]);
+            assert_eq!(found[0].successor.is_some(), has_one);
         }
     }
 

@@ -7,6 +7,7 @@ use upkeep::{
 
 use super::{sentence, short};
 use crate::{
+    engine::backends::Order,
     preflight::{
         budgets::{BudgetPlan, When},
         preview::{PodPlan, Preview},
@@ -38,7 +39,7 @@ pub fn show(ui: &Ui, preview: &Preview) {
             leaving(going, stuck),
         ));
         if !here.is_empty() {
-            let rows = here.into_iter().map(|pod| row(pod, styles)).collect();
+            let rows = here.into_iter().map(|pod| row(pod, &preview.order, styles)).collect();
             ui.status(&ui.status_table(&["NAMESPACE", "POD", "ACTION", "BUDGET", "GRACE", "ROOM"], rows));
         }
     }
@@ -64,8 +65,15 @@ fn leaving(going: usize, stuck: usize) -> String {
     }
 }
 
-fn row(plan: &PodPlan, styles: &Styles) -> Vec<String> {
+fn row(plan: &PodPlan, order: &Order, styles: &Styles) -> Vec<String> {
     let goes = plan.verdict.goes;
+    let turn = if order.first.iter().any(|first| first.uid() == plan.pod.uid) {
+        " first"
+    } else if order.last.contains(&plan.pod.uid) {
+        " last"
+    } else {
+        ""
+    };
     let action = match (plan.when, plan.verb) {
         _ if plan.verdict.refused().is_some() => styles.bad("refused"),
         (When::Forced, _) => if goes { "force" } else { "removed" }.to_owned(),
@@ -74,8 +82,8 @@ fn row(plan: &PodPlan, styles: &Styles) -> Vec<String> {
         (When::Surge, _) | (_, Verb::Surge) => "surge".to_owned(),
         (When::Later, _) => "evict later".to_owned(),
         (When::AfterJob, _) => "wait for Job".to_owned(),
-        (When::Now, Verb::Evict) => "evict".to_owned(),
-        (When::Now, Verb::Delete) => "delete".to_owned(),
+        (When::Now, Verb::Evict) => format!("evict{turn}"),
+        (When::Now, Verb::Delete) => format!("delete{turn}"),
     };
     vec![
         escape(plan.pod.namespace.as_deref().unwrap_or_default()),

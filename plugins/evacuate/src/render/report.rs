@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use upkeep::ui::{Ui, escape, plural};
+use upkeep::ui::{Ui, command, escape, plural};
 
 use super::{moves::Move, short};
 use crate::{
@@ -75,7 +75,10 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
         }
         let done = node.state.is_drained() || node.state == NodeState::ReplacementsNotReady;
         if node.deleting {
-            ui.hint("find out which controller removes these finalizers; the node is deleted when they are removed");
+            let why = command("kubectl finalize node", [node.name.as_str()]);
+            ui.hint(&format!(
+                "'{why}' shows which controller has to remove these finalizers"
+            ));
             continue;
         }
         // If another run has locked the node, there is nothing to undo.
@@ -126,8 +129,35 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
         }
     }
     if matches!(outcome, Outcome::Deadline | Outcome::Interrupted) {
-        ui.status(&format!("{} {}", styles.bad("error:"), outcome.why()));
+        ui.paragraph(&format!("{} {}", styles.bad("error:"), outcome.why()));
     }
+}
+
+/// Names the command that makes the drained nodes schedulable again.
+pub fn show_way_back(ui: &Ui, state: &State) {
+    let mut nodes = state.node_rows();
+    nodes.retain(|node| matches!(node.state, NodeState::Drained | NodeState::PartlyDrained));
+    let names = |is_ours: bool| {
+        nodes
+            .iter()
+            .filter(move |node| node.cordoned_by_evacuation == is_ours)
+            .map(|node| node.name.as_str())
+    };
+    if nodes.is_empty() {
+        return;
+    }
+    let restore = command(
+        "kubectl evacuate",
+        names(true).chain(names(false)).chain(["--uncordon"]),
+    );
+    // That leaves the cordons of others.
+    let rest = names(false)
+        .next()
+        .map(|_| format!("'{}' and ", command("kubectl uncordon", names(false))));
+    ui.hint(&format!(
+        "after the maintenance, run {}'{restore}'",
+        rest.unwrap_or_default()
+    ));
 }
 
 fn row(one: &Move<'_>) -> Vec<String> {
@@ -150,13 +180,14 @@ fn row(one: &Move<'_>) -> Vec<String> {
 /// `: 3 to n2, 1 to n3, 1 Pending, 2 without a replacement`.
 fn destinations(moves: &[&Move<'_>]) -> String {
     let mut to = BTreeMap::<String, usize>::new();
-    let (mut pending, mut none) = (0, 0);
+    let (mut pending, mut finished, mut none) = (0, 0, 0);
     for one in moves {
         match &one.successor {
             Some(new) if new.node.is_empty() => pending += 1,
             Some(new) => *to.entry(escape(&new.node)).or_default() += 1,
             // A pod that left by itself may have been replaced long ago.
             None if one.departed.owner.is_some() && one.departed.verb.is_none() => {}
+            None if one.departed.finished => finished += 1,
             None => none += 1,
         }
     }
@@ -167,6 +198,7 @@ fn destinations(moves: &[&Move<'_>]) -> String {
     let rest = [
         (others, "to other nodes"),
         (pending, "Pending"),
+        (finished, "finished"),
         (none, "without a replacement"),
     ];
     let rest = rest.into_iter().filter(|(count, _)| *count > 0);

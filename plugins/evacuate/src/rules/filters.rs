@@ -104,6 +104,12 @@ impl Reason {
         }
     }
 
+    /// The loss that the heading of kubectl does not name.
+    pub fn hint(&self) -> Option<String> {
+        (self.id == "local-data" && self.severity == Severity::Refusal)
+            .then(|| format!("with {}, the data in their emptyDir volumes is lost", self.flag))
+    }
+
     /// Heading of the list of pods, as in kubectl: `<heading>: ns/a, ns/b`.
     pub fn heading(&self) -> String {
         let Self { text, flag, .. } = self;

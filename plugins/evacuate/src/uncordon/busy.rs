@@ -61,19 +61,34 @@ pub async fn holders(ui: &Ui, nodes: &[core::Node], claims: &Claims, locks: &Loc
         ));
     }
     tokio::time::sleep(WATCHED_FOR).await;
-    let again = join_all(doubtful.iter().map(|(name, ..)| locks.nodes.get_opt(name)));
-    let (again, claims_now) = join(again, Claims::read(locks)).await;
-    for ((name, node, run, holder), now) in doubtful.into_iter().zip(again) {
-        let now = now.ok().flatten();
-        let text = now.as_ref().and_then(|node| annotation(node));
-        let claim = claims_now.get(uid(node));
-        let renewed =
-            (text.is_some() && text != annotation(node)) || (claim.is_some() && claim != claims.get(uid(node)));
-        if renewed {
-            busy.add(name, &run, &at_work(&holder, STALE_AFTER));
+    let again = doubtful
+        .iter()
+        .map(|(name, node, ..)| is_renewed(name, node, claims, locks));
+    for ((name, _, run, holder), renewed) in doubtful.iter().zip(join_all(again).await) {
+        match renewed {
+            Ok(false) => {}
+            Ok(true) => busy.add(name.clone(), run, &at_work(holder, STALE_AFTER)),
+            Err(error) => {
+                let why = upkeep::error::describe(&error);
+                busy.add(
+                    name.clone(),
+                    run,
+                    &format!("cannot check whether {holder} has ended: {why}"),
+                );
+            }
         }
     }
     busy
+}
+
+/// Whether a lock of the node has changed since `node` and `claims` were read.
+async fn is_renewed(name: &str, node: &core::Node, claims: &Claims, locks: &Locks) -> kube::Result<bool> {
+    let (now, claim) = join(locks.nodes.get_opt(name), locks.claim(name, uid(node))).await;
+    let (now, before) = (now?, claims.get(uid(node)));
+    // Users who lock by annotation may not read Leases.
+    let claim = if before.is_some() { claim? } else { claim.ok().flatten() };
+    let text = now.as_ref().and_then(|node| annotation(node));
+    Ok((text.is_some() && text != annotation(node)) || (claim.is_some() && claim.as_ref() != before))
 }
 
 /// The message about the run that has locked a node now.

@@ -62,7 +62,7 @@ pub async fn run(options: &Options, ui: &Ui, connection: &Connection, locks: &Lo
         left: Vec::new(),
     };
     if options.all && bench.nodes.is_empty() {
-        ui.status("no node has the annotations of an evacuation: nothing to restore");
+        ui.paragraph("no node has the annotations of an evacuation: nothing to restore");
     }
     let holders = busy::holders(ui, &bench.nodes, &claims, locks).await;
     bench.leave(&holders.words);

@@ -42,8 +42,8 @@ pub fn say(ui: &Ui, options: &Options, name: &str, back: &Back) {
     let name = escape(name);
     match (form, back.cordon) {
         (Format::Name, Cordon::Ours | Cordon::None) => ui.data(&format!("node/{name}")),
-        (Format::Table | Format::Wide, Cordon::Ours) => ui.data(&format!("node/{name} uncordoned{suffix}")),
-        (Format::Table | Format::Wide, Cordon::None) => ui.data(&format!("node/{name} already uncordoned{suffix}")),
+        (Format::Table | Format::Wide, Cordon::Ours) => ui.prose(&format!("node/{name} uncordoned{suffix}")),
+        (Format::Table | Format::Wide, Cordon::None) => ui.prose(&format!("node/{name} already uncordoned{suffix}")),
         _ => {}
     }
     if back.cordon == Cordon::Theirs {
@@ -61,12 +61,12 @@ pub fn say(ui: &Ui, options: &Options, name: &str, back: &Back) {
         ));
     }
     if back.labelled {
-        ui.status(&format!(
+        ui.paragraph(&format!(
             "node/{name}: the label node.kubernetes.io/exclude-from-external-load-balancers stays, because no evacuation set it"
         ));
     }
     if !back.removed.is_empty() {
-        ui.status(&format!("node/{name}: removed {}{suffix}", back.removed.join("; ")));
+        ui.paragraph(&format!("node/{name}: removed {}{suffix}", back.removed.join("; ")));
     }
 }
 

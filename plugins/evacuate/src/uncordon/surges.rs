@@ -35,7 +35,6 @@ use crate::{
     },
     gather::{
         Lists,
-        access::Eviction,
         locks::{Claims, Locks},
         on_node,
         surge::Told,
@@ -129,7 +128,7 @@ pub async fn undo(
             nodes: told.confirming(&name.uid, &record),
         };
         if dry_run != DryRun::None {
-            ui.status(&format!("{name}: its surge would be undone (dry run)"));
+            ui.paragraph(&format!("{name}: its surge would be undone (dry run)"));
             return Some(of(None));
         }
         match end(connection, name.clone(), &record, locks.me(), chunk).await {
@@ -137,7 +136,7 @@ pub async fn undo(
             // The Deployment was deleted, or the run of the surge has finished it meanwhile.
             (End::Gone, _) | (_, false) => None,
             _ => {
-                ui.status(&format!("{name}: its surge is undone"));
+                ui.paragraph(&format!("{name}: its surge is undone"));
                 Some(of(None))
             }
         }
@@ -186,7 +185,7 @@ async fn is_at_work(record: &Record, ours: &BTreeSet<String>, claims: &Claims, l
 async fn end(connection: &Connection, deployment: ObjRef, record: &Record, me: &Identity, chunk: u32) -> (End, bool) {
     let moves = Moves {
         grace: None,
-        support: Eviction::Absent,
+        support: None,
     };
     let surgery = SurgeClient::new(connection.client.clone(), deployment, chunk, moves);
     let mut machine = Machine::new(Intent {

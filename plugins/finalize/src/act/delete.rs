@@ -25,6 +25,12 @@ impl Actions<'_> {
         let namespace = pod.namespace.as_deref().unwrap_or_default();
         let options = deletion::bound_to(uid, dry_run);
         let client = &self.connection.client;
-        self.made(deletion::evict(client, "policy/v1", namespace, &pod.name, &options).await)
+        let version = self
+            .connection
+            .eviction_version(None)
+            .await
+            .map_err(|error| self.error(&error))?;
+        let version = version.ok_or_else(|| upkeep::Error::failed("the server does not serve pods/eviction"))?;
+        self.made(deletion::evict(client, version, namespace, &pod.name, &options).await)
     }
 }

@@ -2,7 +2,7 @@
 //! as the taint stays: if its kubelet is reporting again, the machine is on, and the taint would force every pod off
 //! it.
 
-use std::cell::RefCell;
+use std::{cell::RefCell, time::Duration};
 
 use k8s_openapi::jiff::Timestamp;
 use serde_json::{Value, json};
@@ -12,13 +12,10 @@ use upkeep::{
 };
 
 use super::{Actions, Made};
-use crate::{
-    facts::{
-        Answer, ApiFailure, Key, Query, Reply,
-        annotations::{TAINTED, pointer_to},
-        answer::silent,
-    },
-    gather::for_news,
+use crate::facts::{
+    Answer, ApiFailure, Key, Query, Reply,
+    annotations::{TAINTED, pointer_to},
+    answer::silent,
 };
 
 /// Nodes that this run has tainted.
@@ -117,14 +114,24 @@ impl Actions<'_> {
         Ok(())
     }
 
-    /// Waits until the Lease of a node changes, or for as long as a kubelet takes to renew it. What that means is
-    /// judged when the node is tainted. Does not wait for a node without a Lease.
-    pub async fn watch_lease(&self, node: &str) {
-        let key = Key::of_lease(LEASE_NAMESPACE, node);
-        let kind = self.discovery.versions(&key.group, &key.plural).next();
-        if let (Some(kind), Ok(lease)) = (kind, self.read(&key).await) {
-            let version = lease["metadata"]["resourceVersion"].as_str().unwrap_or("0");
-            for_news(self.connection, kind, &key, version, WATCHED).await;
+    /// Waits until the Lease of a node differs from `before`, or for as long as a kubelet takes to renew it. What that
+    /// means is judged when the node is tainted. After a failed read the time starts again: while the API server fails, a
+    /// running kubelet cannot renew its Lease either.
+    pub async fn watch_lease(&self, node: &str, before: Timestamp) {
+        let query = Query::Get(Key::of_lease(LEASE_NAMESPACE, node));
+        let mut unchanged: u64 = 0;
+        loop {
+            match found(self.reader().answer(&query).await) {
+                Ok(lease) if lease.as_ref().and_then(renewed) != Some(before) => return,
+                Ok(_) if unchanged == WATCHED.as_secs() => return,
+                Ok(_) => unchanged += 1,
+                Err(ApiFailure { message, .. }) => {
+                    unchanged = 0;
+                    let text = format!("cannot read the Lease of node/{node}, so the wait starts again: {message}");
+                    self.connection.warn_once(&text);
+                }
+            }
+            tokio::time::sleep(Duration::from_secs(1)).await;
         }
     }
 

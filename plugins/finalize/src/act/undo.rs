@@ -73,12 +73,13 @@ impl Actions<'_> {
         for keys in bypassed {
             objects.extend(keys?);
         }
-        for key in objects {
-            done.extend(self.restore(&key, gone).await?);
-        }
+        // Nodes first: a webhook that is restored may refuse their change.
         nodes.extend(tainted?);
         for key in nodes {
             done.extend(self.untaint(&key).await?);
+        }
+        for key in objects {
+            done.extend(self.restore(&key, gone).await?);
         }
         Ok(())
     }

@@ -44,15 +44,15 @@ pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit>
     for (namespace, objects) in &found.groups {
         let line = render::orphans::line(ui, namespace, objects);
         match may_clean {
-            true => ui.status(&line),
-            false => ui.data(&line),
+            true => ui.paragraph(&line),
+            false => ui.prose(&line),
         }
     }
     if may_clean {
         return clean(context, &found).await;
     }
     if options.clean {
-        ui.status("--clean would re-create each of these namespaces, and delete it with its content");
+        ui.paragraph("--clean would re-create each of these namespaces, and delete it with its content");
         return Ok(End::Explained.exit());
     }
     Ok(exit)
@@ -69,13 +69,13 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
     for namespace in namespaces {
         let name = escape(namespace);
         match Namespace::find(context, namespace).await? {
-            Namespace::Missing => ui.data(&ui.versioned(
+            Namespace::Missing => ui.prose(&ui.versioned(
                 format!("found no orphans of namespace {name}{blind}"),
                 format!("there are no orphans of {name}{blind}"),
             )),
             Namespace::Exists => {
                 let result = ui.versioned("its objects are not orphans", "that what is in it is no orphan");
-                ui.data(&format!("namespace/{name} exists, so {result}"));
+                ui.prose(&format!("namespace/{name} exists, so {result}"));
             }
             Namespace::Terminating if may_clean => {
                 let target = Key::of_namespace(namespace);
@@ -89,7 +89,7 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
         }
     }
     if namespaces.is_empty() {
-        ui.data(&ui.versioned(
+        ui.prose(&ui.versioned(
             format!("found no orphans{blind}"),
             format!("there are no orphans{blind}"),
         ));
@@ -176,6 +176,8 @@ async fn clean_one(context: &Context<'_>, namespace: &str, objects: &[(Key, ObjR
     }
     actions.recreate_and_delete(namespace).await?;
     let name = escape(namespace);
-    context.ui.status(&format!("namespace/{name} re-created; deleting it"));
+    context
+        .ui
+        .paragraph(&format!("namespace/{name} re-created; deleting it"));
     run.execute_with(&actions).await
 }

@@ -68,7 +68,7 @@ pub fn explain(options: &Options, ui: &Ui, knowledge: &Knowledge, finalizer: &st
         options.format,
         &render::explain::document(Some(finalizer), &entries),
     )? {
-        ui.data(&render::explain::text(finalizer, &entries, ui.out_styles()));
+        ui.prose(&render::explain::text(finalizer, &entries, ui.out_styles()));
     }
     Ok(exit::of_findings(false))
 }

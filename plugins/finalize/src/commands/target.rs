@@ -12,11 +12,8 @@ use upkeep::{
 
 use crate::{
     context::Context,
-    facts::{Key, Query, Reply},
-    ladder::{
-        SYSTEM,
-        plan::{self, Plan},
-    },
+    facts::{Key, Query, Reply, SYSTEM},
+    ladder::plan::{self, Plan},
 };
 
 pub async fn named(context: &Context<'_>, kind: &str, name: &str) -> Result<Key> {

@@ -99,6 +99,13 @@ impl Cause {
         self
     }
 
+    /// Whether force against its actor needs `--even-if-alive`.
+    pub fn may_be_alive(&self) -> bool {
+        self.actor
+            .as_ref()
+            .is_some_and(|actor| !matches!(actor.liveness, Liveness::Dead | Liveness::Unknown))
+    }
+
     /// Whether it needs nothing but time: its actor is alive, and has not denied it.
     pub fn takes_time(&self) -> bool {
         let alive = self

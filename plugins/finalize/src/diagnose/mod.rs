@@ -88,6 +88,7 @@ pub fn diagnose(lookup: &Lookup<'_>) -> Diagnosis {
         namespace::leave_behind(lookup, &mut draft);
     }
     rules::owner_cycles(lookup, &mut draft);
+    rules::blocked_steps(lookup, &mut draft);
     draft.remove_denied(lookup);
     draft.check_rights(lookup);
     draft.finish(state)

@@ -84,6 +84,9 @@ impl std::fmt::Display for Key {
     }
 }
 
+/// Namespaces of the cluster itself: nothing is bypassed or abandoned for them.
+pub const SYSTEM: [&str; 4] = ["default", "kube-system", "kube-public", "kube-node-lease"];
+
 /// The groups of Kubernetes itself with a dot in their name. Others that end in `k8s.io` come from CustomResourceDefinitions.
 const BUILT_IN: [&str; 18] = [
     "admissionregistration.k8s.io",
@@ -113,7 +116,7 @@ pub fn is_built_in(group: &str) -> bool {
 
 /// Whether a deletion of a namespace deletes the objects of a kind one by one. Some are served twice, or are made from others.
 pub fn is_content(kind: &Kind) -> bool {
-    let is_double = kind.group == "events.k8s.io" || kind.is("", "Endpoints");
+    let is_double = matches!(kind.group.as_str(), "events.k8s.io" | "extensions") || kind.is("", "Endpoints");
     kind.can("list") && kind.can("delete") && !is_double
 }
 

@@ -13,7 +13,7 @@ mod writer;
 
 pub use answer::{Answer, ApiFailure, Reply};
 pub use definition::Definition;
-pub use key::{Key, is_built_in, is_content, singular};
+pub use key::{Key, SYSTEM, is_built_in, is_content, singular};
 pub use object::{Item, Object, reference};
 pub use pod::{Pod, Read as ReadPod};
 pub use query::Query;
@@ -53,14 +53,11 @@ pub struct Facts {
     pub bypassed: BTreeSet<(Key, String)>,
     /// The Kubernetes release of the server. Nothing if it is unknown.
     pub release: Option<Minor>,
+    /// The version of the server as it reports it: `v1.30.3+k3s1`.
+    pub version: String,
 }
 
 impl Facts {
-    /// Whether the server knows `matchConditions` of webhooks: since 1.30 they are generally available.
-    pub fn knows_match_conditions(&self) -> bool {
-        self.release.is_some_and(|release| release >= Minor::of(1, 30))
-    }
-
     /// Nothing is known yet.
     pub fn of(discovery: &Discovery, target: Key, skew: SignedDuration) -> Self {
         Self {

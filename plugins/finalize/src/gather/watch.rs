@@ -11,7 +11,8 @@ use upkeep::{client::Connection, discovery::Kind};
 
 use crate::facts::Key;
 
-/// Ends with the first change after this resourceVersion, or when `patience` is over. If a watch is not possible it ends after a second.
+/// Ends with the first change after this resourceVersion, or when `patience` is over. If the object cannot be
+/// read, it ends after a second. So its end is only a reason to look again, and proves nothing.
 pub async fn for_news(connection: &Connection, kind: &Kind, target: &Key, version: &str, patience: Duration) {
     let resource = kind.api_resource();
     let client = connection.client.clone();
@@ -23,19 +24,24 @@ pub async fn for_news(connection: &Connection, kind: &Kind, target: &Key, versio
     let params = WatchParams::default()
         .fields(&format!("metadata.name={}", escaped(&target.name)))
         .timeout(seconds);
+    let event = async {
+        let stream = api.watch_metadata(&params.disable_bookmarks(), version).await?;
+        std::pin::pin!(stream).try_next().await
+    };
     let news = async {
-        let stream = api.watch_metadata(&params, version).await?;
-        let mut stream = std::pin::pin!(stream);
-        while let Some(event) = stream.try_next().await? {
-            if !matches!(event, WatchEvent::Bookmark(_)) {
-                return Ok(());
+        if let Ok(Some(WatchEvent::Added(_) | WatchEvent::Modified(_) | WatchEvent::Deleted(_))) = event.await {
+            return;
+        }
+        // The version of an object that has been stuck for minutes is too old for a watch (410).
+        loop {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            let now = api.get_metadata(&super::segment(&target.name).to_string()).await;
+            if !now.is_ok_and(|now| now.metadata.resource_version.as_deref() == Some(version)) {
+                return;
             }
         }
-        Ok::<_, kube::Error>(())
     };
-    if matches!(tokio::time::timeout(patience, news).await, Ok(Err(_))) {
-        tokio::time::sleep(Duration::from_secs(1).min(patience)).await;
-    }
+    let _ = tokio::time::timeout(patience, news).await;
 }
 
 /// For a field selector. Names of roles may have any character.

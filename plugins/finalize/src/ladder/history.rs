@@ -6,7 +6,7 @@ use k8s_openapi::jiff::Timestamp;
 
 use super::Step;
 use crate::{
-    facts::{ApiFailure, Key},
+    facts::{ApiFailure, Key, Refusal},
     remedy::Fix,
 };
 
@@ -75,9 +75,12 @@ impl History {
     }
 
     /// Time has passed, and a refused change may be possible now. A denial is final: its owner may change it, and then a later run
-    /// finds that.
+    /// finds that. A failed webhook stays a cause until one is bypassed.
     pub fn waited(&mut self) {
-        self.refused.retain(|_, failure| failure.is_denial());
+        let has_bypassed = !self.bypassed().is_empty();
+        self.refused.retain(|_, failure| {
+            failure.is_denial() || !has_bypassed && matches!(failure.refusal(), Refusal::WebhookFailed { .. })
+        });
     }
 
     /// In order.

@@ -2,12 +2,10 @@
 
 use super::Attempt;
 use crate::{
-    diagnose::{Cause, Liveness},
+    diagnose::Cause,
+    facts::SYSTEM,
     remedy::{Fix, Force, Remedy},
 };
-
-/// Namespaces of the cluster itself: nothing is bypassed or abandoned for them.
-pub const SYSTEM: [&str; 4] = ["default", "kube-system", "kube-public", "kube-node-lease"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Limits {
@@ -27,11 +25,6 @@ pub struct Limits {
 impl Limits {
     /// `attempts`: of this run.
     pub fn allow(&self, cause: &Cause, remedy: &Remedy, fix: &Fix, attempts: &[Attempt]) -> bool {
-        let liveness = cause.actor.as_ref().map(|actor| actor.liveness);
-        let may_be_alive = matches!(
-            liveness,
-            Some(Liveness::Alive | Liveness::Stalled | Liveness::MaybeAlive | Liveness::Unreadable)
-        );
         let is_gentle = remedy.force < Force::Neutralise;
         let is_confirmed = match fix {
             Fix::TaintOutOfService { node, .. } => {
@@ -50,7 +43,7 @@ impl Limits {
                 .as_ref()
                 .is_none_or(|planned| planned.iter().any(|step| step.covers(fix)))
             && remedy.consent.as_ref().is_none_or(|flag| self.consents.contains(flag))
-            && (!may_be_alive || is_gentle || self.even_if_alive)
+            && (!cause.may_be_alive() || is_gentle || self.even_if_alive)
     }
 
     /// Whether a resource may be left behind: the user has named it, or its group.

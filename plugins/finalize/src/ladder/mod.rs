@@ -18,7 +18,7 @@ use crate::{
 
 pub use self::{
     history::{Attempt, History, Outcome},
-    limits::{Limits, SYSTEM},
+    limits::Limits,
     next::{Next, first, next, open},
 };
 

@@ -8,7 +8,7 @@ use upkeep::{
 use crate::{
     diagnose::{Actor, Cause, Diagnosis, Liveness, PERSON, UNKNOWN_CONTROLLER},
     knowledge::Risk,
-    remedy::{Fix, Remedy},
+    remedy::{Fix, Force, Remedy},
 };
 
 /// How many objects are named.
@@ -74,7 +74,12 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec
             Some(Fix::RemoveFinalizer { .. }) if group.len() > 1 => styles.dim(" (for each object)"),
             _ => String::new(),
         };
-        format!("{}{each}", of_remedy(remedy, styles))
+        let flags = match (remedy.force, cause.may_be_alive()) {
+            (Force::Strip, true) if remedy.fix.is_some() => " (--force-up-to=strip --even-if-alive)",
+            (Force::Strip, false) if remedy.fix.is_some() => " (--force-up-to=strip)",
+            _ => "",
+        };
+        format!("{}{each}{flags}", of_remedy(remedy, styles))
     }));
     lines
 }

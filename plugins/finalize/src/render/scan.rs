@@ -6,7 +6,7 @@ use upkeep::{
     Exit,
     output::{Framed, framed},
     report::Finding,
-    ui::{Ui, escape, list, plural},
+    ui::{Ui, broken, escape, list, plural},
 };
 
 use crate::{
@@ -58,7 +58,12 @@ pub fn text(scan: &Scan, now: Timestamp, ui: &Ui) -> String {
     }
     for finding in &scan.findings {
         let hint = finding.hint.as_deref().unwrap_or_default();
-        lines.push(styles.with_hint(&escape(&finding.evidence), hint));
+        let text = styles.with_hint(&escape(&finding.evidence), hint);
+        lines.push(if ui.is_stdout_tty() {
+            broken(&text, ui.width())
+        } else {
+            text
+        });
     }
     lines.join("\n")
 }

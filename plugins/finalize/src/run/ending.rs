@@ -74,7 +74,7 @@ impl Run<'_> {
         };
         for result in &results {
             match result {
-                Ok(text) => ui.status(&escape(text)),
+                Ok(text) => ui.paragraph(&escape(text)),
                 Err(error) => ui.error(error),
             }
         }
@@ -89,9 +89,8 @@ impl Run<'_> {
         let ui = self.context.ui;
         if actions.backup.is_used() {
             let folder = actions.backup.folder().display();
-            ui.status(&format!("changed objects are saved in {folder}"));
             let restore = command("kubectl finalize restore", [folder.to_string().as_str()]);
-            ui.hint(&format!("'{restore}' restores them"));
+            ui.paragraph(&format!("changed objects are saved; to restore them: {restore}"));
         }
         for step in attempts.iter().filter(|a| a.is_done()).map(|a| &a.step) {
             let key = escape(&step.fix.key().to_string());
@@ -102,7 +101,7 @@ impl Run<'_> {
                 ));
             }
             if let Fix::ScaleUp { replicas, .. } = step.fix {
-                ui.status(&format!("{key} stays scaled to {replicas}"));
+                ui.paragraph(&format!("{key} stays scaled to {replicas}"));
             }
         }
     }

@@ -8,22 +8,26 @@ use upkeep::{
 };
 
 use super::Run;
-use crate::{act::Actions, ladder::Step, remedy::Fix};
+use crate::{act::Actions, exit::End, ladder::Step, remedy::Fix};
 
 impl Run<'_> {
     /// Before a node is tainted, its kubelet gets the time to renew its Lease.
-    pub async fn watch_leases(&self, steps: &[Step], actions: &Actions<'_>) {
+    pub async fn watch_leases(&self, steps: &[Step], actions: &Actions<'_>) -> Result<(), End> {
         for step in steps {
             if let Fix::TaintOutOfService {
-                node, renewed: Some(_), ..
+                node,
+                renewed: Some(renewed),
+                ..
             } = &step.fix
             {
                 let seconds = human_duration(WATCHED);
                 let text = format!("waiting {seconds} to see whether the kubelet of node/{node} renews its Lease");
-                self.context.ui.status(&escape(&text));
-                actions.watch_lease(node).await;
+                self.context.ui.paragraph(&escape(&text));
+                let watched = tokio::time::timeout(self.context.time_left(), actions.watch_lease(node, *renewed));
+                watched.await.map_err(|_| End::TimedOut)?;
             }
         }
+        Ok(())
     }
 
     /// Runs beside everything else, and never ends by itself.

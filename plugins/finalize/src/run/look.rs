@@ -137,6 +137,7 @@ impl Run<'_> {
             confirmed_off: context.options.confirmed_off.clone(),
             bypassed: history.bypassed(),
             release: context.release,
+            version: context.version.clone(),
             leave_behind: context.options.leave_behind.clone(),
             ..Facts::of(&discovery, self.target.clone(), context.skew)
         };

@@ -256,7 +256,7 @@ impl<'a> Run<'a> {
                 pace.pause = PAUSE.1.min(pace.pause * 2);
             }
             Decision::Apply(chosen) => {
-                unless_signalled(signals, self.watch_leases(&chosen, actions)).await?;
+                unless_signalled(signals, self.watch_leases(&chosen, actions)).await??;
                 pace.pause = PAUSE.0;
                 self.apply(chosen, actions, history).await;
             }
@@ -279,7 +279,7 @@ impl<'a> Run<'a> {
                     let changed = has_changed(actions, history.attempts());
                     return Err(End::Declined { changed }.into());
                 }
-                unless_signalled(signals, self.watch_leases(&chosen, actions)).await?;
+                unless_signalled(signals, self.watch_leases(&chosen, actions)).await??;
                 self.apply(chosen, actions, history).await;
             }
         }

@@ -65,7 +65,7 @@ impl Run<'_> {
         let line = flags::line(flags.chain(flags::place(options, false)));
         let steps = plural(plan.steps.len(), "step");
         let name = escape(&name);
-        ui.status(&format!(
+        ui.paragraph(&format!(
             "{steps} written to {name}; apply the plan with: kubectl finalize {line}"
         ));
         Ok(())

@@ -46,7 +46,7 @@ impl Shown {
             return false;
         }
         if is_gone && !run.context.options.format.is_document() {
-            ui.data(&text);
+            ui.prose(&text);
         } else {
             let keys: BTreeSet<CauseKey> = diagnosis.causes.iter().map(|cause| cause.key.clone()).collect();
             let has_removed = attempts.last().is_some_and(|last| last.step.force == Force::Strip);
@@ -71,7 +71,7 @@ impl Shown {
         if matches!(diagnosis.state, State::Terminating(_)) && !is_there {
             let has_acted = attempts.iter().any(Attempt::is_done);
             let text = render::diagnosis::text(diagnosis, run.target, has_acted, ui.out_styles());
-            ui.data(&text);
+            ui.prose(&text);
         }
     }
 }
@@ -89,7 +89,7 @@ pub async fn wait(run: &Run<'_>, facts: &Facts, pause: Duration, first: bool) {
     if !live.is_shown() && first {
         let until = limit.as_ref().map(|limit| format!("for up to {limit}"));
         let until = until.unwrap_or_else(|| "without a time limit".to_owned());
-        context.ui.status(&format!("{waiting}, {until}"));
+        context.ui.paragraph(&format!("{waiting}, {until}"));
     }
     let of = limit.map(|limit| format!(" of {limit}")).unwrap_or_default();
     let mut change = std::pin::pin!(change(run, facts, pause));

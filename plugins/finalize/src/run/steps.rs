@@ -79,7 +79,7 @@ pub async fn dry_run(ui: &Ui, steps: Vec<Step>, actions: &Actions<'_>) -> Stop {
         let title = step.title();
         let outcome = match tried {
             Ok(_) => {
-                ui.status(&taking(&step, " (server dry run)"));
+                ui.paragraph(&taking(&step, " (server dry run)"));
                 Outcome::Done
             }
             Err(ActionError { error, .. }) => {

@@ -38,10 +38,11 @@ type Metadata = PartialObjectMeta<Pod>;
 pub async fn deleted(connection: &Connection, uids: &BTreeSet<&str>) -> Result<Vec<ObjectLeft>, String> {
     let api: Api<Metadata> = Api::all(connection.client.clone());
     let events = watcher(api, watcher::Config::default()).default_backoff();
-    let mut left = BTreeMap::new();
+    let mut left = None;
     if let Ok(Err(error)) = tokio::time::timeout(PATIENCE, none_left(events, uids, &mut left)).await {
         return Err(error);
     }
+    let left = left.ok_or("the API server did not list the pods in time")?;
     let object = |name| ObjectLeft {
         name,
         reason: format!(
@@ -52,20 +53,19 @@ pub async fn deleted(connection: &Connection, uids: &BTreeSet<&str>) -> Result<V
     Ok(left.into_values().map(object).collect())
 }
 
-/// Follows the pods until none is `left`: these are the names of those that should be deleted, by UID.
+/// Follows the pods until none is left. `known` are the names of those that should be deleted, by UID. Nothing
+/// without a complete list.
 async fn none_left(
     events: impl Stream<Item = watcher::Result<Event<Metadata>>>,
     uids: &BTreeSet<&str>,
-    left: &mut BTreeMap<String, String>,
+    known: &mut Option<BTreeMap<String, String>>,
 ) -> Result<(), String> {
     let mut events = pin!(events);
-    let mut is_listed = false;
+    let mut listing: BTreeMap<String, String> = BTreeMap::new();
     while let Some(event) = events.next().await {
+        let left = known.as_mut().unwrap_or(&mut listing);
         match event {
-            Ok(Event::Init) => {
-                left.clear();
-                is_listed = false;
-            }
+            Ok(Event::Init) => (*known, listing) = (None, BTreeMap::new()),
             Ok(Event::InitApply(pod) | Event::Apply(pod)) => {
                 let uid = pod.uid().unwrap_or_default();
                 // When kubelet has finished, it sets the grace period to 0. Then only finalizers hold the pod.
@@ -77,7 +77,7 @@ async fn none_left(
                     left.insert(uid, name);
                 }
             }
-            Ok(Event::InitDone) => is_listed = true,
+            Ok(Event::InitDone) => *known = Some(std::mem::take(left)),
             Ok(Event::Delete(pod)) => drop(left.remove(&pod.uid().unwrap_or_default())),
             // The stream tries again. Without the permission, that does not help.
             Err(Error::InitialListFailed(error) | Error::WatchStartFailed(error)) if is_denied(&error) => {
@@ -85,7 +85,7 @@ async fn none_left(
             }
             Err(_) => {}
         }
-        if is_listed && left.is_empty() {
+        if known.as_ref().is_some_and(BTreeMap::is_empty) {
             break;
         }
     }
@@ -114,11 +114,11 @@ mod tests {
     }
 
     /// Whether the wait has ended after these events, and which pods are left.
-    fn after(events: Vec<Event<Metadata>>) -> (bool, Vec<String>) {
+    fn after(events: Vec<Event<Metadata>>) -> (bool, Option<Vec<String>>) {
         let events = stream::iter(events.into_iter().map(Ok)).chain(stream::pending());
-        let (uids, mut left) = (BTreeSet::from(["a", "b"]), BTreeMap::new());
+        let (uids, mut left) = (BTreeSet::from(["a", "b"]), None);
         let has_ended = none_left(events, &uids, &mut left).now_or_never().is_some();
-        (has_ended, left.into_values().collect())
+        (has_ended, left.map(|left| left.into_values().collect()))
     }
 
     #[test]
@@ -130,15 +130,16 @@ mod tests {
         };
         // b should not be deleted, and c is another pod.
         let others = || vec![pod("b", false), pod("c", true)];
-        assert_eq!(after(listed(others())), (true, Vec::new()));
+        assert_eq!(after(listed(others())), (true, Some(Vec::new())));
         let events = listed([vec![pod("a", true)], others()].concat());
-        assert_eq!(after(events.clone()), (false, vec!["pod default/a".to_owned()]));
+        assert_eq!(after(events.clone()), (false, Some(vec!["pod default/a".to_owned()])));
         // An incomplete list ends nothing.
-        assert_eq!(after(events[..1].to_vec()), (false, Vec::new()));
+        assert_eq!(after(events[..1].to_vec()), (false, None));
+        assert_eq!(after([events.clone(), vec![Event::Init]].concat()), (false, None));
         let mut with_finalizer = pod("a", true);
         with_finalizer.metadata.deletion_grace_period_seconds = Some(0);
         for end in [Event::Delete(pod("a", true)), Event::Apply(with_finalizer)] {
-            assert_eq!(after([events.clone(), vec![end]].concat()), (true, Vec::new()));
+            assert_eq!(after([events.clone(), vec![end]].concat()), (true, Some(Vec::new())));
         }
     }
 }

@@ -81,12 +81,18 @@ fn find_user(config: &Kubeconfig, args: &KubeArgs, name: &str) -> Result<AuthInf
     let found = config.auth_infos.iter().find(|entry| entry.name == name);
     match found {
         Some(entry) => Ok(entry.auth_info.clone().unwrap_or_default()),
-        None if given(&args.user).is_none() && (args.token.is_some() || args.client_certificate.is_some()) => {
+        None if given(&args.user).is_none()
+            && (args.token.is_some() || given_path(&args.client_certificate).is_some()) =>
+        {
             Ok(AuthInfo::default())
         }
         // Without credentials, the request would fail with a confusing 401 or, worse, run as an anonymous user.
         None => Err(Error::failed(format!("auth info {name:?} does not exist"))),
     }
+}
+
+fn given_path(flag: &Option<std::path::PathBuf>) -> Option<String> {
+    given(&flag.as_ref().map(|path| path.to_string_lossy().into_owned()))
 }
 
 fn override_cluster(cluster: &mut Cluster, args: &KubeArgs) {
@@ -98,12 +104,9 @@ fn override_cluster(cluster: &mut Cluster, args: &KubeArgs) {
         cluster.tls_server_name = given(&args.tls_server_name);
     }
     let insecure = args.insecure_skip_tls_verify.unwrap_or(false);
-    if insecure || args.certificate_authority.is_some() {
+    if insecure || given_path(&args.certificate_authority).is_some() {
         cluster.insecure_skip_tls_verify = Some(insecure);
-        cluster.certificate_authority = args
-            .certificate_authority
-            .as_ref()
-            .map(|path| path.to_string_lossy().into_owned());
+        cluster.certificate_authority = given_path(&args.certificate_authority);
         cluster.certificate_authority_data = None;
     }
     if args.disable_compression.unwrap_or(false) {
@@ -112,12 +115,12 @@ fn override_cluster(cluster: &mut Cluster, args: &KubeArgs) {
 }
 
 fn override_user(user: &mut AuthInfo, args: &KubeArgs) {
-    if let Some(path) = &args.client_certificate {
-        user.client_certificate = Some(path.to_string_lossy().into_owned());
+    if let Some(path) = given_path(&args.client_certificate) {
+        user.client_certificate = Some(path);
         user.client_certificate_data = None;
     }
-    if let Some(path) = &args.client_key {
-        user.client_key = Some(path.to_string_lossy().into_owned());
+    if let Some(path) = given_path(&args.client_key) {
+        user.client_key = Some(path);
         user.client_key_data = None;
     }
     if let Some(token) = args.token.as_ref().filter(|token| !token.0.is_empty()) {

@@ -1,6 +1,7 @@
 //! What tests use of a running cluster: paths, servers, and the environment for tools.
 
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 
 use serde_json::json;
 
@@ -9,6 +10,7 @@ use crate::audit::Audit;
 use crate::binaries;
 use crate::options::Options;
 use crate::process::Server;
+use crate::ran::Ran;
 use crate::x509::{Key, Spec};
 
 impl Cluster {
@@ -113,6 +115,18 @@ impl Cluster {
             cluster: self,
             log: self.audit_log.clone(),
         }
+    }
+
+    /// Runs a line as a user pastes it into a shell. kubectl finds the plugins that were built with this test.
+    #[track_caller]
+    pub fn paste(&self, line: &str) -> Ran {
+        let test: PathBuf = std::env::current_exe().unwrap();
+        let mut shell = Command::new("sh");
+        shell.env_clear().envs(self.env()).stdin(Stdio::null());
+        shell
+            .args(["-c", &format!("PATH=$0:$PATH; {line}")])
+            .arg(test.ancestors().nth(2).unwrap());
+        Ran::to_the_end(shell, crate::DEFAULT_TIMEOUT * 2)
     }
 
     /// The environment for a tool: this cluster, a separate home, no colours, no terminal width.

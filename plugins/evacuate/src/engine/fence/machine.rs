@@ -104,8 +104,12 @@ pub enum End {
 pub struct Machine {
     planned: Planned,
     uid: Uid,
-    /// Its Lease was read before this time.
+    /// Its Lease was read before this time, and no read has failed since.
     since: Millis,
+    /// When the last read began. A late response is as old as that.
+    looked: Millis,
+    /// The last read has failed.
+    has_failed: bool,
     /// Only moves forward.
     pub(super) goal: Goal,
     /// The node was read, and nothing indicates that the machine runs.
@@ -176,6 +180,10 @@ impl Reconcile for Machine {
         }
     }
 
+    fn looking(&mut self, now: Millis) {
+        self.looked = now;
+    }
+
     fn next(&mut self, snapshot: Option<&Snapshot>, now: Millis) -> Next {
         let Some(snapshot) = snapshot.filter(|s| s.uid == self.uid) else {
             return Next::Over(self.end("the Node object was deleted"));
@@ -202,8 +210,11 @@ impl Reconcile for Machine {
                 Next::Over(self.end(""))
             };
         }
+        if std::mem::take(&mut self.has_failed) {
+            self.since = now;
+        }
         let until = self.since.saturating_add(WATCHED);
-        if self.planned.renewed.is_some() && now < until {
+        if self.planned.renewed.is_some() && self.looked < until {
             return Next::Wait(until);
         }
         self.certain = true;
@@ -226,6 +237,8 @@ impl Reconcile for Machine {
             }
             (Act::Untaint { .. }, Answer::Accepted) => self.put = false,
             (Act::Untaint { .. }, Answer::Refused) => return Some(End::Stays(reply.text())),
+            // While the API server fails, a running kubelet cannot renew its Lease either.
+            (Act::Look { .. }, Answer::Retry) if !self.certain => self.has_failed = true,
             (Act::Look { .. }, Answer::Refused) if self.touched => return Some(End::Stays(reply.text())),
             (Act::Look { .. }, Answer::Refused) => {
                 return Some(End::Stopped(format!("cannot read the node: {}", reply.text())));

@@ -17,6 +17,10 @@ use super::{
 };
 use crate::rules::{commands, options::Verb};
 
+/// The attach-detach controller waits that long for the kubelet to unmount them (`ReconcilerMaxWaitForUnmountDuration`).
+pub const SLOW_DETACH: &str =
+    "without the out-of-service taint of Kubernetes 1.28, its volumes detach only after six minutes";
+
 impl Node {
     /// Whether its machine is confirmed to be powered off.
     pub(super) fn is_off(&self) -> bool {

@@ -1,6 +1,7 @@
 //! The finding about one budget: what it allows, why, and what the user can do about it.
 
 use upkeep::{
+    client::Feature,
     report::{Finding, Severity},
     ui::plural,
 };
@@ -148,7 +149,9 @@ impl BudgetPods<'_> {
     /// The `--surge` that moves the pods without an eviction. A pod that is pinned to its node has no other node to run on.
     fn surge(&self) -> Option<&'static str> {
         let movable = |pod: &&Pod| may_surge(pod, &self.facts.workloads) && pinned(pod, &self.facts.volumes).is_none();
-        let may = self.options.surge == SurgeMode::Off && self.pods.iter().any(movable);
+        let may = self.options.surge == SurgeMode::Off
+            && !Feature::DeletionCost.is_missing(self.facts.release)
+            && self.pods.iter().any(movable);
         // "maxUnavailable 0" and "100%" allow no eviction however many pods run.
         may.then_some(match pdb::is_hopeless(self.budget) {
             true => "--surge=force",
@@ -162,7 +165,10 @@ impl BudgetPods<'_> {
             OnBlocked::Fail => "re-run without --on-blocked=fail to wait until the budget allows it".to_owned(),
             OnBlocked::DeleteAfter(patience) => deleted_after(patience),
         };
-        if self.budget.unhealthy != Unhealthy::AlwaysAllow && self.pods.iter().any(|p| !p.ready) {
+        if !Feature::UnhealthyPodEviction.is_missing(self.facts.release)
+            && self.budget.unhealthy != Unhealthy::AlwaysAllow
+            && self.pods.iter().any(|p| !p.ready)
+        {
             hint += "; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once";
         }
         hint

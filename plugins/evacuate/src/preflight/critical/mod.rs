@@ -27,6 +27,7 @@ const NAMED: usize = 5;
 const DNS: [(&str, &str); 2] = [("k8s-app", "kube-dns"), ("app.kubernetes.io/name", "coredns")];
 
 /// The most urgent first. Pods in a surge leave only when their replacements are Ready, so nobody misses them.
+/// `surging` also has the backends that have a finding of their own.
 pub fn critical(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> Vec<Finding> {
     let alive: Vec<&Pod> = planned.iter().filter(|p| !p.finished()).copied().collect();
     let missed: Vec<&Pod> = alive.iter().filter(|p| !surging.contains(&p.uid)).copied().collect();
@@ -90,7 +91,7 @@ fn finding(id: &'static str, severity: Severity, pods: &[&Pod], evidence: String
     })
 }
 
-fn is_dns(pod: &Pod) -> bool {
+pub fn is_dns(pod: &Pod) -> bool {
     DNS.iter()
         .any(|(key, value)| pod.labels.get(*key).is_some_and(|v| v == value))
 }

@@ -14,7 +14,10 @@ use upkeep::{
 };
 
 use crate::{
-    engine::{fence::machine::Planned, human},
+    engine::{
+        fence::{SLOW_DETACH, machine::Planned},
+        human,
+    },
     facts::{Facts, Node, OUT_OF_SERVICE_TAINT, OutOfService, Pod, Ready},
     rules::{commands, options::PoweredOff},
 };
@@ -136,7 +139,8 @@ impl Fences {
             count => format!(" and {verb} {}", plural(count, "volume")),
         };
         let how = match node.out_of_service() {
-            _ if !by_taint => format!("removes {removed} by deletion with grace period 0"),
+            _ if !by_taint && attached.is_empty() => format!("removes {removed} by deletion with grace period 0"),
+            _ if !by_taint => format!("removes {removed} by deletion with grace period 0; {SLOW_DETACH}"),
             Some(OutOfService::Foreign) => format!(
                 "removes {removed}{} with the taint node.kubernetes.io/out-of-service, which belongs to another user \
                  or controller and stays",

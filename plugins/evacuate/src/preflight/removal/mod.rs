@@ -127,7 +127,10 @@ fn local_volumes(facts: &Facts, node: &Node) -> Option<Finding> {
             node.name
         );
         let finding = Finding::refusal(ID, evidence).about(claims);
-        finding.hint(format!("first copy the data elsewhere, then delete the {them}"))
+        finding.hint(match node.ready {
+Ready::Unknown => format!("to keep the data, bring the machine back; to give it up, evacuate the node without --delete, and delete the {them}"),
+_ => format!("first copy the data elsewhere, then delete the {them}"),
+})
     })
 }
 

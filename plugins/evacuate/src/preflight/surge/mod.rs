@@ -7,12 +7,13 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{
+    client::Feature,
     report::{Finding, ObjRef, Seen, Severity},
     ui::plural,
 };
 
 use self::checks::{CHECKS, DeploymentPods, way};
-use super::capacity;
+use super::{backends, capacity};
 use crate::{
     engine::surge::Planned,
     facts::{
@@ -33,6 +34,27 @@ pub struct Surges {
     pub findings: Vec<Finding>,
     /// Budgets that can never allow an eviction and are bypassed.
     pub forced: Vec<ObjRef>,
+}
+
+/// Why `--surge` cannot work in this run.
+pub fn impossible(facts: &Facts, mode: SurgeMode) -> Option<Finding> {
+    let (why, hint) = match facts.budgets.unknown() {
+        _ if mode == SurgeMode::Off => return None,
+        _ if Feature::DeletionCost.is_missing(facts.release) => (
+            format!(
+                "needs Kubernetes {}: on this server, a scale-down may delete the new pod and keep the old one",
+                Feature::DeletionCost.since()
+            ),
+            "cordon the node, scale the Deployment up yourself, and re-run without --surge",
+        ),
+
+        Some((verb, resource, _)) => (
+            format!("needs the budgets, but you cannot {verb} {resource}"),
+            "ask for this permission, or re-run without --surge",
+        ),
+        None => return None,
+    };
+    Some(Finding::refusal("no-surge", format!("--surge {why}")).hint(hint))
 }
 
 /// Plans over all nodes of the run together.
@@ -141,9 +163,10 @@ struct Candidate<'a> {
 }
 
 /// Pods that only a surge can move, unless an operator does: their only budget allows no eviction with the present pods, or
-/// an earlier surge has already started to move them.
+/// they must admit their own replacement, or an earlier surge has already started to move them.
 fn candidates<'a>(facts: &'a Facts, planned: &[&'a Pod]) -> Vec<Candidate<'a>> {
     let marked = facts.marked();
+    let backends = backends::to_surge(facts, &backends::needs(facts, planned));
     let mut classes = BTreeMap::<&str, Class>::new();
     let mut found = Vec::new();
     for pod in planned.iter().copied().filter(|p| !p.ignores_budgets()) {
@@ -158,7 +181,8 @@ fn candidates<'a>(facts: &'a Facts, planned: &[&'a Pod]) -> Vec<Candidate<'a>> {
         let managed = matches!(class, Some(Class::Managed { .. }));
         let budget = only.filter(|_| managed || matches!(class, Some(Class::Never { .. })));
         // The budget may allow evictions during a surge, but an eviction would start one pod too many.
-        if budget.is_some() || marked.contains(&pod.uid) && surged(facts, pod).is_some() {
+        if budget.is_some() || backends.contains(&pod.uid) || marked.contains(&pod.uid) && surged(facts, pod).is_some()
+        {
             found.push(Candidate { pod, budget, managed });
         }
     }

@@ -103,7 +103,7 @@ pub fn classify<'a>(
     let replaced = count.is_complete || baseline.is_none_or(|before| total >= before);
     let settled = holders.is_empty() && count.short.is_empty() && replaced;
     let allowed = usize::try_from(budget.allowed).unwrap_or(0);
-    if let Some(message) = &budget.sync_failed {
+    if let Some(message) = uncounted::failure(budget, &count.selected) {
         let (why, cure) = uncounted::explain(message, &count.selected, workloads);
         unless_managed(budget, &count, workloads, (why, Cure::Words(cure)))
     } else if !budget.observed && !is_hopeless(budget) {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use upkeep::ui::list;
 
-use crate::facts::{Owner, Pod, Workloads};
+use crate::facts::{Budget, Owner, Pod, Workloads};
 
 /// Built-in kinds with `spec.replicas`.
 const COUNTED: [&str; 4] = ["Deployment", "ReplicaSet", "StatefulSet", "ReplicationController"];
@@ -37,6 +37,16 @@ impl Uncounted<'_> {
         };
         format!("{names} of {} {}{state}", self.owner.kind, self.owner.name)
     }
+}
+
+/// The message of the condition. Before Kubernetes 1.21 there is none, so the owners of the pods have to tell.
+pub fn failure<'a>(budget: &'a Budget, selected: &[&Pod]) -> Option<&'a str> {
+    let mut owners = selected.iter().filter_map(|pod| pod.owner.as_ref());
+    let fails = budget.is_beta && !budget.threshold.is_a_number() && owners.any(|owner| !is_counted(owner, ""));
+    budget
+        .sync_failed
+        .as_deref()
+        .or(fails.then_some("it has no scale subresource"))
 }
 
 /// Why the pods cannot be counted, and what helps. `message` is that of the condition.

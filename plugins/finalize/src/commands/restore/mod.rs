@@ -57,7 +57,7 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
     }
     changes.retain(|(name, _, _, change)| {
         match change {
-            Change::None => ui.status(&render::planned(name, change)),
+            Change::None => ui.paragraph(&render::planned(name, change)),
             Change::NameTaken => ui.warning(&render::planned(name, change)),
             Change::Create(_) | Change::Replace(_) => return true,
         }
@@ -69,7 +69,7 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
     };
     if !changes.is_empty() && !dry_run && confirms()? {
         for (name, _, _, change) in &changes {
-            ui.status(&render::planned(name, change));
+            ui.paragraph(&render::planned(name, change));
         }
         ui.confirm_or_cancel(&format!("Restore {}?", plural(changes.len(), "object")))?;
     }
@@ -81,7 +81,7 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
             false => write::write(context, &kind, &key, &change, dry_run).await,
         };
         match written {
-            Ok(()) => ui.data(&render::done(ui, &name, &change, dry_run)),
+            Ok(()) => ui.prose(&render::done(ui, &name, &change, dry_run)),
             Err(error) => {
                 let all = failed.take().unwrap_or_else(incomplete);
                 failed = Some(all.caused_by(format!("{name}: {}", error.headline())));

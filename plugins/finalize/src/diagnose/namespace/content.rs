@@ -1,6 +1,6 @@
 //! The objects in a namespace.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     diagnose::{Answered, Draft, Lookup, rules},
@@ -32,6 +32,9 @@ impl<'a> Content<'a> {
                 Err(unanswered) => complete = Err(unanswered),
             }
         }
+        // Two groups can serve the same objects, as those of OpenShift and RBAC do.
+        let mut known = BTreeSet::new();
+        items.retain(|item| item.uid.is_empty() || known.insert((&item.kind.kind, &item.object.uid)));
         complete.map(|()| Self { items })
     }
 

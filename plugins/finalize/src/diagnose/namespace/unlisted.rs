@@ -16,6 +16,9 @@ use crate::{
     remedy::{Fix, Force, Remedy},
 };
 
+/// API groups whose objects are computed for each request.
+const METRICS: [&str; 3] = ["metrics.k8s.io", "custom.metrics.k8s.io", "external.metrics.k8s.io"];
+
 /// Adds the remedy to the causes that keep content from being listed.
 pub fn offer_to_abandon(lookup: &Lookup<'_>, draft: &mut Draft, namespace: &core::Namespace, content: &Content<'_>) {
     let is_held = spec_finalizers(namespace).contains(&KUBERNETES);
@@ -24,9 +27,26 @@ pub fn offer_to_abandon(lookup: &Lookup<'_>, draft: &mut Draft, namespace: &core
         return;
     }
     let unlisted: Vec<String> = unlisted.into_iter().collect();
+    let stored: Vec<&String> = unlisted
+        .iter()
+        .filter(|group| !METRICS.contains(&group.as_str()))
+        .collect();
+    let is_aggregated = |group: &&String| lookup.discovery().dark.iter().any(|api| api.group == **group);
+    let place = if stored.iter().any(is_aggregated) {
+        "the storage of their API"
+    } else {
+        "etcd"
+    };
+    let (stays, risk) = match stored.len() {
+        0 => ("metrics are not stored, so nothing stays".to_owned(), Risk::Bookkeeping),
+        all if all == unlisted.len() => (format!("any that exist stay in {place}"), Risk::Orphans),
+        some => (
+            format!("any {} stay in {place}", upkeep::ui::list(stored, some)),
+            Risk::Orphans,
+        ),
+    };
     let text = format!(
-        "remove the namespace although its {} cannot be listed; any that exist stay in etcd \
-         (--leave-behind={})",
+        "remove the namespace although its {} cannot be listed; {stays} (--leave-behind={})",
         unlisted.join(", "),
         unlisted.join(",")
     );
@@ -36,7 +56,7 @@ pub fn offer_to_abandon(lookup: &Lookup<'_>, draft: &mut Draft, namespace: &core
         uid,
         unlisted,
     };
-    let remedy = Remedy::fix(Force::Finalize, text, fix).risk(Risk::Orphans);
+    let remedy = Remedy::fix(Force::Finalize, text, fix).risk(risk);
     for cause in draft.causes.values_mut() {
         if ["apiservice-down", "conversion-down", "version-gone", UNREADABLE].contains(&cause.key.id) {
             cause.remedies.push(remedy.clone());

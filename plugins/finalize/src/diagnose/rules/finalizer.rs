@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::{
     cause_of, controller,
     controller::Owner,
-    references,
+    nodes, references,
     removal::{self, Via},
 };
 use crate::{
@@ -17,12 +17,15 @@ use crate::{
 
 /// The finalizer of a CustomResourceDefinition whose objects are deleted first.
 const CLEANUP: &str = "customresourcecleanup.apiextensions.k8s.io";
+/// The finalizer of a PersistentVolume whose disk a CSI driver deletes, once it is detached.
+const PROVISIONER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 
 /// A finalizer that waits for other objects leads to their causes. Otherwise its controller has to remove it.
 pub fn judge(lookup: &Lookup<'_>, draft: &mut Draft, item: Item<'_>, name: &str) -> Answered<()> {
     let is_kept = match (item.kind.kind.as_str(), name) {
         ("PersistentVolumeClaim", "kubernetes.io/pvc-protection") => references::claim,
         ("PersistentVolume", "kubernetes.io/pv-protection") => references::volume,
+        ("PersistentVolume", _) if name.starts_with("external-attacher/") || name == PROVISIONER => nodes::attachments,
         ("VolumeAttributesClass", "kubernetes.io/vac-protection") => references::attributes_class,
         ("ServiceCIDR", "networking.k8s.io/service-cidr-finalizer") => references::service_range,
         ("ResourceClaim", "resource.kubernetes.io/delete-protection") => references::resource_claim,

@@ -11,7 +11,7 @@ mod references;
 mod removal;
 
 pub use self::{
-    admission::{backend_state, denied, refusal, webhook_configurations},
+    admission::{backend_state, blocked_steps, denied, refusal, webhook_configurations},
     apis::{
         CONTROLLER_REFUSED, UNREADABLE, by_hand_in_storage, controller_refused, conversion_elsewhere, is_unreadable,
         namespace_controller, unavailable, unlisted, unreadable, version_gone, version_gone_elsewhere,

@@ -15,8 +15,8 @@ use super::{
 };
 use crate::{
     diagnose::{Diagnosis, State},
-    facts::{ApiFailure, Facts, Key, Query, Refusal},
-    ladder::{Attempt, Limits, Next, SYSTEM, Step, next, open},
+    facts::{ApiFailure, Facts, Key, Query, Refusal, SYSTEM},
+    ladder::{Attempt, Limits, Next, Step, next, open},
     remedy::{Fix, Force},
     run::consent::Consent,
 };

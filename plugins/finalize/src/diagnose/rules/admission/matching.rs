@@ -12,8 +12,19 @@ use crate::{
 
 /// `entry` is a webhook of a configuration, or a policy in the same form.
 pub fn matches(lookup: &Lookup<'_>, entry: &Value, item: Item<'_>, operation: &str) -> Answered<Match> {
+    matches_part(lookup, entry, item, "", operation)
+}
+
+/// The same for a subresource.
+pub fn matches_part(
+    lookup: &Lookup<'_>,
+    entry: &Value,
+    item: Item<'_>,
+    subresource: &str,
+    operation: &str,
+) -> Answered<Match> {
     let name = item.namespace.as_deref().unwrap_or(&item.name);
-    if !covers(entry, item.kind, "", operation) || is_bypassed(entry, name) {
+    if !covers(entry, item.kind, subresource, operation) || is_bypassed(entry, name) {
         return Ok(Match::No);
     }
     let mut sure = match entry["matchConditions"].as_array() {
@@ -31,7 +42,10 @@ pub fn matches(lookup: &Lookup<'_>, entry: &Value, item: Item<'_>, operation: &s
         };
         sure = sure.min(selects(&entry["namespaceSelector"], &labels));
     }
-    if restricts(&entry["objectSelector"]) {
+    if subresource == "eviction" {
+        // The object of the request is the Eviction, which has no labels.
+        sure = sure.min(selects(&entry["objectSelector"], &Labels::new()));
+    } else if restricts(&entry["objectSelector"]) {
         let Some(labels) = lookup.raw(&item.key())?.ok().and_then(labels) else {
             return Ok(Match::Maybe);
         };

@@ -6,10 +6,12 @@ mod denied;
 pub mod election;
 mod invalid;
 mod matching;
+mod steps;
 mod webhooks;
 
 use serde_json::Value;
 use upkeep::{
+    client::Feature,
     report::{Finding, ObjRef},
     webhooks::{Backend, covers},
 };
@@ -20,11 +22,12 @@ pub use self::{
     denied::{ASK_ITS_OWNER, denied},
     invalid::{can_be_filled, invalid, mutating_webhooks},
     matching::matches,
+    steps::blocked_steps,
     webhooks::{FailedWebhook, configurations as webhook_configurations, entries, failed_webhook},
 };
 use crate::{
     diagnose::{Actor, Answered, Cause, CauseKey, Draft, Liveness, Lookup, WRITTEN_BACK},
-    facts::{Item, Key, Refusal, last_writer},
+    facts::{Item, Key, Refusal, SYSTEM, last_writer},
     remedy::{Fix, Force, Remedy},
 };
 
@@ -45,6 +48,8 @@ pub struct Request<'a> {
     pub item: Item<'a>,
     /// The operation of the admission request: `DELETE`, `UPDATE`.
     pub verb: &'a str,
+    /// Empty for the object itself.
+    pub subresource: &'a str,
     /// Other users that must not be refused: those of a controller that is alive. Nothing if one is alive and its user
     /// is unknown.
     pub users: Option<&'a [String]>,
@@ -55,6 +60,7 @@ pub fn refusal(lookup: &Lookup<'_>, draft: &mut Draft, item: Item<'_>, verb: &st
     let request = Request {
         item,
         verb,
+        subresource: "",
         users: Some(&[]),
     };
     let subject = item.reference();
@@ -202,7 +208,9 @@ fn bypass(lookup: &Lookup<'_>, request: &Request<'_>, configuration: &ObjRef, we
     let item = request.item;
     let itself = item.key().is_namespace().then_some(&item.name);
     let namespace = item.namespace.as_ref().or(itself).cloned();
-    let users = request.users.filter(|_| lookup.facts.knows_match_conditions());
+    let users = request
+        .users
+        .filter(|_| Feature::MatchConditions.is_in(lookup.facts.release));
     let users = users.map(|more| {
         let deleters = DELETERS.iter().map(ToString::to_string);
         let mut users: Vec<String> = deleters.chain(more.iter().cloned()).collect();
@@ -222,6 +230,12 @@ fn bypass(lookup: &Lookup<'_>, request: &Request<'_>, configuration: &ObjRef, we
                 "bypass webhook {webhook} {place} until the run ends, only for you{more} and the controllers that \
                  delete objects"
             )
+        }
+        // No selector can name a namespace there. Those of the cluster itself get no bypass, so also no wider one.
+        (None, Some(name))
+            if Feature::NamespaceNameLabel.is_missing(lookup.facts.release) && !SYSTEM.contains(&name.as_str()) =>
+        {
+            return ignore_failures(configuration, webhook);
         }
         (None, Some(_)) => {
             format!("bypass webhook {webhook} {place} until the run ends, for all users and controllers")

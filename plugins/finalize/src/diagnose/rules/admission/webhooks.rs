@@ -7,7 +7,7 @@ use upkeep::{
     webhooks::{Backend, Match, covers},
 };
 
-use super::{Call, GROUP, Request, backend_state, matches};
+use super::{Call, GROUP, Request, backend_state, matching::matches_part};
 use crate::{
     diagnose::{Answered, Draft, Liveness, Lookup},
     facts::{Query, reference},
@@ -81,7 +81,7 @@ fn find(lookup: &Lookup<'_>, request: &Request<'_>, webhook: &str, why: &str) ->
         if entry["name"] != webhook {
             continue;
         }
-        let reviews = matches(lookup, &entry, request.item, request.verb)?;
+        let reviews = matches_part(lookup, &entry, request.item, request.subresource, request.verb)?;
         if reviews == Match::No {
             continue;
         }
@@ -149,6 +149,7 @@ mod tests {
         let failed = cluster.settle(|lookup| {
             let (kind, object) = lookup.target_object().ok_or(Unanswered)?;
             let request = Request {
+                subresource: "",
                 item: Item::new(kind, &object),
                 verb: "DELETE",
                 users: None,

@@ -49,6 +49,12 @@ pub fn owner(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str) -> Answered<O
     Ok(owner)
 }
 
+/// The hints of the object, if they lead to something that is alive.
+pub fn signs_of_life(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str) -> Answered<Vec<String>> {
+    let hints = Hints::read(lookup, item, finalizer)?;
+    Ok(if hints.maybe_alive { hints.lines } else { Vec::new() })
+}
+
 /// The workload with the right to the kind, or to the API group in the name of the finalizer. Nothing if there is none.
 fn by_rights(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str) -> Answered<Option<Owner>> {
     let (kind, namespace) = (item.kind, item.namespace.as_deref());
@@ -242,7 +248,12 @@ fn has_set(entry: &ManagedFieldsEntry, finalizer: &str) -> bool {
 fn last_status(entries: &[ManagedFieldsEntry]) -> Option<&ManagedFieldsEntry> {
     let of_status = entries.iter().filter(|entry| {
         let is_program = entry.manager.as_deref().is_some_and(|m| !m.starts_with("kubectl"));
-        entry.subresource.as_deref() == Some("status") && is_program
+        // Before Kubernetes 1.22, entries do not name their subresource.
+        let has_status = entry
+            .fields_v1
+            .as_ref()
+            .is_some_and(|fields| fields.0.get("f:status").is_some());
+        (has_status || entry.subresource.as_deref() == Some("status")) && is_program
     });
     of_status.max_by_key(|entry| entry.time.as_ref().map(|t| t.0))
 }

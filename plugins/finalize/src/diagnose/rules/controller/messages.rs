@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::{
     diagnose::{Answered, Lookup},
-    facts::{Object, Query},
+    facts::{Item, Object, Query},
     words::age,
 };
 
@@ -17,6 +17,19 @@ const LONG: usize = 300;
 /// Parts of the types of conditions that name trouble where they are True.
 const TROUBLE: [&str; 10] = [
     "delet", "block", "paus", "stall", "error", "fail", "degraded", "dependen", "terminat", "stuck",
+];
+/// Ends of the types of conditions that name trouble where they are not True.
+const HEALTH: [&str; 10] = [
+    "ready",
+    "available",
+    "healthy",
+    "synced",
+    "reconciled",
+    "succeeded",
+    "success",
+    "established",
+    "accepted",
+    "programmed",
 ];
 /// The API server's words when it refuses to create an object in a namespace that is being deleted.
 const TERMINATING: &str = "because it is being terminated";
@@ -39,11 +52,42 @@ pub fn of_status(object: &Value) -> Vec<String> {
     lines
 }
 
-/// By the conventions of the API: `Ready` is False, `Failed` is True.
+/// By the conventions of the API: `Ready` is False, `Failed` is True. Of other types, such as `DiskPressure`, only the
+/// reason can tell which value is good.
 fn is_trouble(condition: &Value) -> bool {
-    let kind = condition["type"].as_str().unwrap_or_default().to_lowercase();
-    let names_trouble = TROUBLE.iter().any(|word| kind.contains(word));
-    (condition["status"] == "True") == names_trouble
+    let [kind, reason] = ["type", "reason"].map(|field| condition[field].as_str().unwrap_or_default().to_lowercase());
+    let ends = |text: &str, word: &str| {
+        text.strip_suffix(word)
+            .is_some_and(|rest| !rest.ends_with("un") && !rest.ends_with("not"))
+    };
+    let is_true = condition["status"] == "True";
+    if ["completed", "succeeded", "success"]
+        .iter()
+        .any(|word| ends(&reason, word))
+    {
+        false
+    } else if HEALTH.iter().any(|word| ends(&kind, word)) {
+        !is_true
+    } else if TROUBLE.iter().any(|word| kind.contains(word)) {
+        is_true
+    } else {
+        !reason.starts_with("no") && (reason.contains("fail") || reason.contains("error"))
+    }
+}
+
+/// Why the CSI driver cannot finish a VolumeAttachment, and what to do. No tenant can write one.
+pub fn detach_error(item: Item<'_>, raw: &Value) -> Option<(String, String)> {
+    let error = raw["status"]["detachError"]["message"]
+        .as_str()
+        .filter(|_| item.kind.is("storage.k8s.io", "VolumeAttachment"))?;
+    let node = raw["spec"]["nodeName"].as_str()?;
+    Some((
+        format!(
+            "the CSI driver cannot detach the disk from node/{node} (detachError): {}",
+            short(error)
+        ),
+        "fix that error; remove the finalizer only if the disk is detached, or no longer exists".to_owned(),
+    ))
 }
 
 fn of_condition(condition: &Value) -> String {
@@ -134,6 +178,18 @@ mod tests {
             (json!({"type": "Paused", "status": "True"}), true),
             (json!({"type": "Paused", "status": "False"}), false),
             (json!({"type": "Failed", "status": "False"}), false),
+            (json!({"type": "NamespaceContentRemaining", "status": "False"}), false),
+            (json!({"type": "DiskPressure", "status": "False"}), false),
+            (json!({"type": "NetworkUnavailable", "status": "False"}), false),
+            (json!({"type": "DependenciesReady", "status": "True"}), false),
+            (
+                json!({"type": "Ready", "status": "False", "reason": "PodCompleted"}),
+                false,
+            ),
+            (
+                json!({"type": "Released", "status": "False", "reason": "UninstallFailed"}),
+                true,
+            ),
         ];
         for (condition, wanted) in cases {
             assert_eq!(is_trouble(&condition), wanted, "{condition}");

@@ -72,7 +72,11 @@ fn find(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str, entry: Option<&Ent
         Some(Part::KubeControllerManager) => part_of("kube-controller-manager"),
         Some(Part::CloudControllerManager) => part_of("cloud-controller-manager"),
         Some(Part::KubeApiserver) => Ok(Actor::new(name, Liveness::Alive, "the API server responds").into()),
-        Some(Part::Outside) => Ok(Actor::new(name, Liveness::Unknown, "it runs outside of the cluster").into()),
+        Some(Part::Outside) => {
+            let mut owner = Actor::new(name, Liveness::Unknown, "it does not run in a pod of this cluster").into();
+            renamed::without_pod(lookup, item, finalizer, entry, &mut owner)?;
+            Ok(owner)
+        }
         Some(Part::NoProgram) => Ok(Actor::new(PERSON, Liveness::Unknown, "").into()),
         None if entry.workloads.is_empty() => {
             let mut owner = hints::owner(lookup, item, finalizer)?;
@@ -85,7 +89,9 @@ fn find(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str, entry: Option<&Ent
         None => {
             let mut owner = by_workload(lookup, item, entry)?;
             renamed::check(lookup, item, entry, &mut owner)?;
-            unless_renamed(lookup, item, finalizer, entry, owner)
+            let mut owner = unless_renamed(lookup, item, finalizer, entry, owner)?;
+            renamed::without_pod(lookup, item, finalizer, entry, &mut owner)?;
+            Ok(owner)
         }
     }
 }
@@ -163,7 +169,10 @@ fn by_workload(lookup: &Lookup<'_>, item: Item<'_>, entry: &Entry) -> Answered<O
         by_entry(entry, &candidates)
     };
     // It may have lost the right.
-    if candidates.is_empty() && owner.actor.liveness == Liveness::Dead && others.iter().any(|w| w.ready > 0) {
+    if candidates.is_empty()
+        && matches!(owner.actor.liveness, Liveness::Dead | Liveness::Unknown)
+        && others.iter().any(|w| w.ready > 0)
+    {
         owner.actor.liveness = Liveness::MaybeAlive;
     }
     owner.hints.extend(others.iter().map(|w| {
@@ -189,7 +198,8 @@ fn by_entry(entry: &Entry, candidates: &[Candidate<'_>]) -> Owner {
     owner
 }
 
-/// No workload has its name. It may have another one.
+/// No workload has its name. It may have another one, or be no pod: a part of a distribution, or of a managed
+/// control plane.
 fn no_such_workload(lookup: &Lookup<'_>, item: Item<'_>, entry: &Entry) -> Answered<Owner> {
     if !is_built_in(&item.kind.group) {
         match lookup.candidates(item.kind, item.namespace.as_deref(), &Grant::Finalizers)? {
@@ -208,7 +218,8 @@ fn no_such_workload(lookup: &Lookup<'_>, item: Item<'_>, entry: &Entry) -> Answe
             homes.join(", ")
         ),
     };
-    Ok(Actor::new(&entry.remover, Liveness::Dead, evidence).into())
+    let evidence = format!("{evidence}: it is uninstalled, or does not run in a pod");
+    Ok(Actor::new(&entry.remover, Liveness::Unknown, evidence).into())
 }
 
 /// Adds why a controller does not act although it is alive: from the object, from its users, from its rights. Only the
@@ -234,6 +245,7 @@ pub fn why_idle(
     if let Ok(raw) = raw? {
         let paused = paused::paused(lookup, item, raw)?;
         reasons.extend(paused.map(|(why, line)| (why, format!("resume the controller: {line}"), Force::Repair)));
+        reasons.extend(messages::detach_error(item, raw).map(|(why, way)| (why, way, Force::Repair)));
         messages.extend(messages::of_status(raw));
     }
     messages.extend(events?);
@@ -273,6 +285,8 @@ mod tests {
             rancher["metadata"]["namespace"] = json!(namespace);
             cluster().with("deployments", rancher)
         };
+        let mut k3s = cluster();
+        k3s.facts.version = "v1.30.3+k3s1".into();
         let stopped = || rancher("cattle-system", 0);
         check([
             (
@@ -295,7 +309,12 @@ mod tests {
                 rancher("cattle-system", 1).refuses("rancher may", 403, "no"),
                 &["finalizer (Stalled): RemoveFinalizer"],
             ),
-            ("none", cluster(), &["finalizer (Dead): RemoveFinalizer"]),
+            ("none", cluster(), &["finalizer (Unknown): RemoveFinalizer"]),
+            (
+                "a part of the server",
+                k3s,
+                &["finalizer (MaybeAlive): RemoveFinalizer"],
+            ),
             (
                 "only its name",
                 rancher("tenant", 1),

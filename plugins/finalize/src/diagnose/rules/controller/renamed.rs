@@ -23,9 +23,49 @@ pub fn check(lookup: &Lookup<'_>, item: Item<'_>, entry: &Entry, owner: &mut Own
         None if owner.actor.workload.is_none() && is_built_in(&item.kind.group) => by_rights(lookup, item)?,
         sign => sign,
     };
-    if let Some((liveness, evidence)) = sign.filter(|(liveness, _)| *liveness != Liveness::Dead) {
-        owner.actor.liveness = liveness;
-        owner.hints.push(format!("it may run under another name: {evidence}"));
+    match sign {
+        Some((Liveness::Dead, evidence)) if owner.actor.workload.is_none() && owner.actor.name == entry.remover => {
+            (owner.actor.liveness, owner.actor.evidence) = (Liveness::Dead, evidence);
+        }
+        None | Some((Liveness::Dead, _)) => {}
+        Some((liveness, evidence)) => {
+            owner.actor.liveness = liveness;
+            owner.hints.push(format!("it may run under another name: {evidence}"));
+        }
+    }
+    Ok(())
+}
+
+/// Distributions that run their controllers beside the API server, and add their name to its version.
+const DISTRIBUTIONS: [&str; 3] = ["k3s", "rke2", "k0s"];
+
+/// Looks for signs of life of a controller that has no workload.
+pub fn without_pod(
+    lookup: &Lookup<'_>,
+    item: Item<'_>,
+    finalizer: &str,
+    entry: &Entry,
+    owner: &mut Owner,
+) -> Answered<()> {
+    if owner.actor.liveness != Liveness::Unknown {
+        return Ok(());
+    }
+    let (version, remover) = (&lookup.facts.version, entry.remover.to_lowercase());
+    let signs = if DISTRIBUTIONS
+        .iter()
+        .any(|name| version.contains(name) && remover.contains(name))
+    {
+        vec![format!(
+            "the API server is a part of that distribution ({version}), and responds"
+        )]
+    } else if let Some((Liveness::MaybeAlive, evidence)) = by_leases(lookup, entry)? {
+        vec![evidence]
+    } else {
+        super::hints::signs_of_life(lookup, item, finalizer)?
+    };
+    if !signs.is_empty() {
+        owner.actor.liveness = Liveness::MaybeAlive;
+        owner.hints.extend(signs);
     }
     Ok(())
 }

@@ -8,6 +8,7 @@ use k8s_openapi::{
     jiff::Timestamp,
 };
 use upkeep::{
+    client::Feature,
     node::{self, Doubt, LEASE_NAMESPACE, Ready},
     report::{Finding, ObjRef},
     ui::{command, list, plural},
@@ -113,21 +114,35 @@ pub fn remedies(lookup: &Lookup<'_>, name: &str, kubelet: &Kubelet) -> Answered<
             back(),
             by_hand(format!("cannot taint node/{name} as out of service: {doubt}")),
         ],
-        Kubelet::Stopped { .. } if ignores_taint(lookup) => vec![
-            back(),
-            by_hand(format!(
-                "make sure that the machine of node/{name} is powered off, then run '{}' for its Terminating pods: \
-                 this server may ignore the out-of-service taint",
-                command("kubectl delete pod NAME -n NS --force --grace-period=0", [])
-            )),
-        ],
+        Kubelet::Stopped { .. } if ignores_taint(lookup) => {
+            vec![back(), by_hand(evacuate(lookup, name)?).risk(Risk::Data)]
+        }
         Kubelet::Stopped { uid, renewed, .. } => vec![back(), taint(lookup, name, uid, *renewed)?],
     })
 }
 
 /// An unknown release counts as a new one.
 fn ignores_taint(lookup: &Lookup<'_>) -> bool {
-    lookup.facts.release.is_some_and(|release| !node::knows_taint(release))
+    Feature::OutOfServiceTaint.is_missing(lookup.facts.release)
+}
+
+/// Without the taint, evacuate deletes the pods one by one, after the same checks of the kubelet.
+fn evacuate(lookup: &Lookup<'_>, name: &str) -> Answered<String> {
+    let pods = lookup.pods_on(name)?.unwrap_or_default();
+    let any = |test: fn(&Pod) -> bool| pods.iter().any(|pod| !pod.finished && test(pod));
+    let confirmed = format!("--confirm-off={}", lookup.facts.confirmed_off.join(","));
+    let flags = [
+        (!lookup.facts.confirmed_off.is_empty()).then_some(confirmed.as_str()),
+        any(|pod| !pod.object.owners.iter().any(|owner| owner.controller)).then_some("--force"),
+        any(|pod| pod.has_empty_dir).then_some("--delete-emptydir-data"),
+    ];
+    let line = command(
+        "kubectl evacuate",
+        [name, "--powered-off"].into_iter().chain(flags.into_iter().flatten()),
+    );
+    Ok(format!(
+        "if the machine is powered off, force-delete its pods in all namespaces with '{line}'; its volumes detach six minutes later"
+    ))
 }
 
 /// The taint force-deletes every pod of the node, in all namespaces.
@@ -137,19 +152,22 @@ fn taint(lookup: &Lookup<'_>, name: &str, uid: &str, renewed: Option<Timestamp>)
             let forced: Vec<&Pod> = pods.iter().filter(|pod| pod.is_forced_off()).collect();
             let namespaces = forced.iter().filter_map(|pod| pod.object.namespace.as_deref());
             let namespaces: BTreeSet<&str> = namespaces.collect();
-            let text = format!(
-                "force-deletes its {} in {} ({})",
-                plural(forced.len(), "pod"),
-                plural(namespaces.len(), "namespace"),
-                list(namespaces, NAMED)
-            );
+            let text = match forced.len() {
+                0 => String::new(),
+                count => format!(
+                    "force-deletes its {} in {} ({}) and ",
+                    plural(count, "pod"),
+                    plural(namespaces.len(), "namespace"),
+                    list(namespaces, NAMED)
+                ),
+            };
             let target = lookup.target().id();
             let lost = forced.iter().filter(|pod| pod.is_lost_beside(&target));
             (text, lost.map(|pod| named(pod)).collect::<Vec<String>>())
         }
         Err(failure) => {
             let text = format!(
-                "force-deletes all its pods in all namespaces (cannot count them: {})",
+                "force-deletes all its pods in all namespaces (cannot count them: {}) and ",
                 failure.message
             );
             (text, Vec::new())
@@ -164,7 +182,7 @@ fn taint(lookup: &Lookup<'_>, name: &str, uid: &str, renewed: Option<Timestamp>)
         ),
     };
     let text = format!(
-        "taint node/{name} as out of service until the run ends, which {forced} and detaches its volumes{lost}; only \
+        "taint node/{name} as out of service until the run ends, which {forced}detaches its volumes{lost}; only \
          if its machine is confirmed to be powered off (--powered-off={name})"
     );
     let fix = Fix::TaintOutOfService {
@@ -184,6 +202,7 @@ fn named(pod: &Pod) -> String {
 pub fn powered_off(lookup: &Lookup<'_>, draft: &mut Draft) {
     for name in &lookup.facts.powered_off {
         let Ok(kubelet) = kubelet(lookup, name) else { continue };
+        let instead: String;
         let (id, evidence, hint) = match kubelet {
             Kubelet::Missing => (
                 "no-such-node",
@@ -207,6 +226,15 @@ pub fn powered_off(lookup: &Lookup<'_>, draft: &mut Draft) {
                 format!("cannot taint node/{name} as out of service: {doubt}"),
                 "check the control plane and its network first, or re-run without --powered-off",
             ),
+            Kubelet::Stopped { doubt: None, .. } if ignores_taint(lookup) => {
+                instead = evacuate(lookup, name).unwrap_or_default();
+                let since = Feature::OutOfServiceTaint.since();
+                (
+                    "fence-unsupported",
+                    format!("--powered-off needs the out-of-service taint of Kubernetes {since}"),
+                    instead.as_str(),
+                )
+            }
             Kubelet::Stopped { doubt: None, .. } => continue,
         };
         draft.notes.push(

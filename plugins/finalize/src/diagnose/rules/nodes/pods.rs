@@ -136,7 +136,7 @@ fn network_failure(lookup: &Lookup<'_>, item: Item<'_>, node: &str) -> Option<St
     sandbox::network_failure(&lookup.all(&query).ok()?.ok()?, &item.uid)
 }
 
-fn actor(node: &str, kubelet: &Kubelet) -> Actor {
+pub fn actor(node: &str, kubelet: &Kubelet) -> Actor {
     let (liveness, evidence) = match kubelet {
         Kubelet::Missing => (Liveness::Dead, "the node does not exist"),
         Kubelet::Unreadable(why) => (Liveness::Unreadable, why.as_str()),

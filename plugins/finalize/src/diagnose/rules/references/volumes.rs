@@ -68,8 +68,9 @@ pub fn in_use(lookup: &Lookup<'_>, draft: &mut Draft, pod: &Pod, subject: &ObjRe
             uid: object.uid.clone(),
         };
         let then = match owner {
+            // Its controller has replaced it already, or never does.
+            _ if pod.finished => String::new(),
             Some(owner) => replaced_by(&owner, subject),
-            None if pod.finished => String::new(),
             None => "; no controller re-creates it, so finalize saves it first".into(),
         };
         let lost: String = pod
@@ -106,7 +107,8 @@ fn loss(lookup: &Lookup<'_>, pod: &Object, name: &str) -> Option<String> {
         Err(_) => "unreadable",
     };
     let patch = r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#;
-    let retain = command_on("kubectl patch", "pv", volume, None, &["-p", patch]);
+    // The message puts the command in single quotes, so the patch gets double quotes.
+    let retain = format!("{} -p {patch:?}", command_on("kubectl patch", "pv", volume, None, &[]));
     Some(format!(
         "; the data of claim {name} is then deleted (reclaim policy {policy}); to keep it, first run '{retain}'"
     ))

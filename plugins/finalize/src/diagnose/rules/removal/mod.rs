@@ -97,6 +97,7 @@ pub fn judge(
     let request = Request {
         item,
         verb: "UPDATE",
+        subresource: "",
         users: users.as_deref(),
     };
     let behind_but_possible = |cause| Removal {
