@@ -9,32 +9,47 @@ PACKAGES := $(addprefix -p kubectl-,$(PLUGINS))
 PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 
 # With the real commit in `--version`, each commit would compile all plugins again. `make dist` checks the real one.
-demo demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
+demo demo-finalize demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
 export PROPTEST_RNG_SEED ?= 1
 export CARGO
 
+# The servers of another release, and those of the demo, have their own folders of links.
+export KUBE
+ifdef KUBE
+export TESTBED_BIN := $(CURDIR)/target/testbed/bin-$(KUBE)
+endif
+demo demo-etcd demo-nodes: export TESTBED_BIN ?= $(CURDIR)/target/testbed/bin-demo
+
+# Gets the servers of one part of the test bed while a second command runs, and waits for both. Unlike a job in the
+# background, both sides of a pipe end with Ctrl-C.
+beside = bash -o pipefail -c 'tests/testbed/build.sh $(1) 2>&1 | cat >&2 | $(2)'
+program = $(CARGO) build --locked --workspace --bin
+
 .DEFAULT_GOAL := help
-.PHONY: help cargo demo demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help cargo demo demo-finalize demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: cargo ## Show the plugins on a temporary control plane
-	@tests/testbed/build.sh control-plane
-	@$(CARGO) build --locked --workspace --bin kubectl-evacuate --bin kubectl-finalize --bin demo
+	@echo "Building kubectl evacuate and a control plane. On two cores, the first build takes"
+	@echo "about 8 minutes with micromamba or conda, and 15 without."
+	@$(call beside,demo,$(program) kubectl-evacuate --bin demo)
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
-# The demo builds these two when it gets there.
+# The demo builds these when it gets there.
+demo-finalize:
+	@$(program) kubectl-finalize
+
 demo-etcd:
-	@tests/testbed/build.sh etcd
-	@$(CARGO) build --locked --workspace --bin kubectl-etcd_status
+	@$(call beside,demo-etcd,$(program) kubectl-etcd_status)
 
 demo-nodes:
-	@tests/testbed/build.sh nodes
-	@$(CARGO) build --locked --workspace --bin kubectl-cni_purge
+	@$(call beside,demo-nodes,$(program) kubectl-cni_purge)
 
+# Those of evacuate and finalize on another release of Kubernetes: make test KUBE=1.20
 # Chosen tests, also long ones, with arguments of cargo: make test TEST="--test finalize s01"
-test: testbed ## Run the main tests, most of them against real servers
+test: cargo ## Run the main tests, most of them against real servers
 	@tests/run.sh $(TEST)
 
 # The second part also runs after a failure, so that one run shows all.
@@ -57,6 +72,7 @@ unit: ## Run the tests that need no server
 	@$(CARGO) test --locked --workspace --lib --bins --quiet
 
 build: ## Build the plugins in target/release
+	@echo "Building the four plugins. On two cores, the first build takes about 6 minutes."
 	$(CARGO) build --locked --release $(PACKAGES)
 
 lint: ## Check the format, lints and code documentation

@@ -68,8 +68,13 @@ report_skips() {
 	fi
 }
 
+# Only these two plugins run on other releases of Kubernetes.
+[ -z "${KUBE:-}" ] || [ $is_short = 0 ] || set -- --test evacuate --test finalize
+# The servers of the named test programs, or of all.
+mapfile -t parts < <(grep -oP -- '--test[ =]\K\S+' <<<"$*" | sed -E '/^(evacuate|finalize)$/!s/.*/test/')
 runner="target.'cfg(unix)'.runner = ['$here/run.sh', '--save']"
-"${CARGO:-cargo}" test --locked --workspace --no-fail-fast --config "$runner" "$@"
+"$here/testbed/build.sh" "${parts[@]}" 2>&1 | cat >&2 |
+	"${CARGO:-cargo}" test --locked --workspace --no-fail-fast --config "$runner" "$@"
 rm -f "$logs"/*.log
 if [ "${RUST_TEST_THREADS:-}" != 1 ]; then
 	lane evacuate:4 &

@@ -40,7 +40,7 @@ pub fn prepare(workspace: &Workspace, platform: &Platform) -> Result<()> {
 pub fn compile(workspace: &Workspace, commit: &Commit, platform: &Platform) -> Result<()> {
     let mut command = Command::new("cargo");
     command.current_dir(&workspace.root);
-    command.args(["build", "--locked", "--release", "--target", platform.triple]);
+    command.args(["build", "--locked", "--profile=dist", "--target", platform.triple]);
     for plugin in &workspace.plugins {
         command.args(["--package", &plugin.package]);
     }
@@ -92,7 +92,7 @@ pub fn compile(workspace: &Workspace, commit: &Commit, platform: &Platform) -> R
 
 /// The path of a built program.
 pub fn program(workspace: &Workspace, platform: &Platform, plugin: &Plugin) -> PathBuf {
-    let folder = workspace.target.join(platform.triple).join("release");
+    let folder = workspace.target.join(platform.triple).join("dist");
     folder.join(platform.executable(&plugin.program))
 }
 

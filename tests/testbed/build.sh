@@ -6,10 +6,13 @@
 # $KUBEBUILDER_ASSETS, then from PATH.
 #
 #   TESTBED_FORCE_BUILD=1   build all programs, even if they are installed
+#   KUBE=1.20               take that release of the control plane from conda-forge
+#   TESTBED_BIN=FOLDER      link the programs there
 #
-# Without an argument, it builds what `make test` needs. An argument chooses another part:
+# Without an argument, it builds what all tests need, except those with kubeadm. Arguments choose other parts:
 #
-#   control-plane, etcd, nodes   the three parts of `make demo`; only `nodes` installs packages
+#   evacuate, finalize           what the tests of one plugin start
+#   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
 #   kubeadm                      the hosts of the kubeadm cluster
 #   gate                         the releases of etcd before and after each change of its rules
 set -euo pipefail
@@ -17,9 +20,11 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 bed=$(cd "$here/../.." && pwd)/target/testbed
 store=$bed/store
-bin=$bed/bin
+bin=${TESTBED_BIN:-$bed/bin}
 min_free_mib=4096
 
+# The demo takes the newest release of conda-forge, unless the next one is built already.
+demo_kube=1.34.3
 kube=v1.36.3
 kube_flags="-s -w -X k8s.io/component-base/version.gitVersion=$kube"
 kube_flags+=" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=36"
@@ -83,7 +88,8 @@ programs=(
 control_plane="etcd kwok kube-apiserver kube-controller-manager kube-scheduler kubectl"
 etcds="etcd etcdctl etcdutl etcd-3.5 etcd-3.5.21 etcd-3.6.5 etcd-3.7"
 cni_plugins="cni-bandwidth cni-host-local cni-loopback cni-portmap"
-nodes="containerd containerd-shim-runc-v2 ctr crictl runc kubelet calico calico-felix $cni_plugins"
+nodes="containerd containerd-shim-runc-v2 ctr crictl runc kubelet $cni_plugins"
+calicos="calico calico-felix"
 networks="calico-node calico-install coredns helm cilium-agent cilium-dbg cilium-cni cilium-operator-generic"
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
@@ -123,6 +129,26 @@ installed() { # name, version text; prints the path of a suitable program
 	done
 	return 1
 }
+
+conda=$(command -v micromamba || command -v mamba || command -v conda || echo "${MAMBA_EXE:-${CONDA_EXE:-}}")
+
+downloaded() { # name of a program of Kubernetes, release; prints its path
+	local packages=(kubernetes-server kubernetes-client) prefix log
+	[ "$1" != kubelet ] || packages=(kubernetes-node)
+	prefix=$store/${packages[0]}-$2
+	if [ ! -e "$prefix/complete" ]; then
+		[ -n "$conda" ] || return 1
+		say "downloading ${packages[*]} $2 from conda-forge, once (about a minute)"
+		rm -rf "$prefix"
+		log=$("$conda" create --yes --quiet --no-deps --prefix "$prefix" --override-channels --channel conda-forge \
+			"${packages[@]/%/=$2}" 2>&1) || { tail -n 8 <<<"$log" >&2 && return 1; }
+	fi
+	touch "$prefix/complete" "$prefix"
+	echo "$prefix/bin/$1"
+}
+
+# The links are relative, so that the folder can move.
+link() { ln -sfnr "$1" "$bin/$2"; }
 
 need_go() {
 	command -v go >/dev/null || die "cannot build the servers: Go is not installed" \
@@ -236,7 +262,7 @@ unpack() { # name with the release, package, path in the package
 		fi
 	fi
 	touch "$target"
-	ln -sfn "../${target#"$bed/"}/$3" "$bin/$1"
+	link "$target/$3" "$1"
 }
 
 # Installs the tools of hosts with kubelets. Fails if this machine cannot run them.
@@ -266,46 +292,53 @@ prepare_etcd_faults() {
 	install_tool strace strace "slow down the disks of etcd members"
 }
 
-part=${1:-test}
+[[ ${KUBE:-1.0} =~ ^1\.[0-9]+(\.[0-9]+)?$ ]] || die "invalid release KUBE=$KUBE" "use the form KUBE=1.23 or KUBE=1.23.6"
+[[ $kube. != "v${KUBE:-}".* ]] || KUBE=
 chosen=
-case $part in
-control-plane) chosen=$control_plane ;;
-etcd) chosen="etcd etcdctl" ;;
-nodes)
-	prepare_hosts
-	! prepare_nodes || chosen=$nodes
-	;;
-gate)
-	prepare_etcd_faults
-	chosen="$etcds etcd-3.7.0"
-	;;
-test | kubeadm)
-	prepare_hosts
-	prepare_etcd_faults
-	install_tool bpftool bpftool "remove BPF programs from cgroups"
-	install_tool curl curl "need nodes without crictl"
-	install_tool ping iputils-ping "send packets between pods"
-	install_tool busybox busybox "run the scripts for nodes with its shell"
-	chosen="$control_plane $etcds krew validate-krew-manifest"
-	[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl calico calico-felix cni-bridge $cni_plugins"
-	if prepare_nodes; then
-		chosen+=" $nodes"
-		[ "$part" = test ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5 velero velero-aws gofakes3 $networks"
-	fi
-	;;
-*) die "unknown argument: $part" "usage: build.sh [control-plane|etcd|nodes|kubeadm|gate]" ;;
-esac
+for part in "${@:-test}"; do
+	[[ $part == demo* ]] || demo_kube=
+	case $part in
+	demo | finalize) chosen+=" $control_plane" ;;
+	demo-etcd) chosen+=" etcd etcdctl" ;;
+	demo-nodes)
+		prepare_hosts
+		! prepare_nodes || chosen+=" $nodes $calicos"
+		;;
+	evacuate)
+		prepare_hosts
+		chosen+=" $control_plane"
+		! prepare_nodes || chosen+=" $nodes containerd-1.6"
+		;;
+	gate)
+		prepare_etcd_faults
+		chosen+=" $etcds etcd-3.7.0"
+		;;
+	test | kubeadm)
+		prepare_hosts
+		prepare_etcd_faults
+		install_tool bpftool bpftool "remove BPF programs from cgroups"
+		install_tool ping iputils-ping "send packets between pods"
+		install_tool busybox busybox "run the scripts for nodes with its shell"
+		chosen+=" $control_plane $etcds etcd-3.4 krew validate-krew-manifest"
+		[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl $calicos cni-bridge $cni_plugins"
+		if prepare_nodes; then
+			chosen+=" $nodes containerd-1.6"
+			[ "$part" != kubeadm ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5 velero velero-aws gofakes3 $networks"
+		fi
+		;;
+	*) die "unknown argument: $part" "the first lines of build.sh list the parts" ;;
+	esac
+	[[ $part == demo* || $chosen != *crictl* ]] || install_tool curl curl "need nodes without crictl"
+done
 is_chosen() { [[ " $chosen " == *" $1 "* ]]; }
 
 mkdir -p "$store" "$bin"
 # Only one run builds at a time, so that two terminals do not build the same program twice.
 exec 9>"$bed/lock"
 flock -n 9 || { say "waiting for another build"; flock 9; }
-if [ "$part" = test ]; then
-	unpack etcd-3.4 etcd-server usr/bin/etcd
-	# A folder with several programs.
-	! is_chosen kubelet || unpack containerd-1.6 containerd usr/bin
-fi
+! is_chosen etcd-3.4 || unpack etcd-3.4 etcd-server usr/bin/etcd
+# A folder with several programs.
+! is_chosen containerd-1.6 || unpack containerd-1.6 containerd usr/bin
 if is_chosen kubelet && [ ! -e "$bin/pause.tar" ]; then
 	mkdir -p "$bed/pause"
 	gcc -static -Os -s -o "$bed/pause/pause" "$here/kubeadm/files/pause.c"
@@ -317,13 +350,22 @@ for program in "${programs[@]}"; do
 	IFS='|' read -r name folder package flags wanted tags <<<"$program"
 	is_chosen "$name" || continue
 	target=$store/$name-$(hash_of "$folder" "$flags" "$tags")/$name
-	if [ -x "$target" ] && [ -z "${TESTBED_FORCE_BUILD:-}" ]; then
+	if [ -n "${KUBE:-}" ] && [[ $folder == kubernetes && " $control_plane " == *" $name "* ]]; then
+		found=$(downloaded "$name" "$KUBE") || die "cannot get Kubernetes $KUBE from conda-forge" \
+			"this needs micromamba or conda; 'micromamba search -c conda-forge kubernetes-server' lists the releases" \
+			"or build it first: tests/testbed/other-release.sh 1.MINOR.PATCH"
+		link "$found" "$name"
+	elif [ -x "$target" ] && [ -z "${TESTBED_FORCE_BUILD:-}" ]; then
 		touch "${target%/*}"
-		ln -sfn "../${target#"$bed/"}" "$bin/$name"
+		link "$target" "$name"
 	elif found=$(installed "$name" "$wanted"); then
 		[ "$(readlink "$bin/$name" || true)" = "$found" ] || say "using $found"
 		ln -sfn "$found" "$bin/$name"
+	elif [[ -n $demo_kube && $folder == kubernetes && -z ${TESTBED_FORCE_BUILD:-} ]] && found=$(downloaded "$name" "$demo_kube"); then
+		link "$found" "$name"
 	else
+		# One failed download is enough.
+		[ "$folder" != kubernetes ] || demo_kube=
 		missing+=("$name|$folder|$package|$flags|$target|$tags")
 	fi
 done
@@ -331,14 +373,14 @@ done
 if [ ${#missing[@]} -gt 0 ]; then
 	need_go
 	need_space
-	say "building ${#missing[@]} programs from source, once"
+	say "building ${#missing[@]} programs from source, once; most take a minute or less, kube-apiserver about 5"
 	number=0
 	for program in "${missing[@]}"; do
 		IFS='|' read -r name folder package flags target tags <<<"$program"
 		number=$((number + 1))
 		say "$number/${#missing[@]} $name ($package)"
 		build "$name" "$folder" "$package" "$flags" "$target" "$tags"
-		ln -sfn "../${target#"$bed/"}" "$bin/$name"
+		link "$target" "$name"
 	done
 	say "all servers are in $bin"
 fi

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Builds the servers of another Kubernetes release, to run the tests with them:
+# Builds the servers of a Kubernetes release that conda-forge lacks, to run the tests with them:
 #
 #   tests/testbed/other-release.sh 1.34.4
-#   TESTBED_BIN=$PWD/target/testbed/kubernetes-1.34.4 make test
+#   make test KUBE=1.34.4
 #
 # It uses the module versions of that release, and Go verifies them with its checksum database.
 set -euo pipefail
@@ -13,7 +13,7 @@ version=$1
 command -v go >/dev/null || die "cannot build the servers: Go is not installed"
 minor=${BASH_REMATCH[1]}
 bed=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/target/testbed
-bin=$bed/kubernetes-$version
+bin=$bed/store/kubernetes-server-$version/bin
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
@@ -45,8 +45,5 @@ for program in "${programs[@]}"; do
 done
 mkdir -p "$bin"
 mv -f "$work"/bin/* "$bin/"
-# The other programs are those of the test bed.
-for program in "$bed"/bin/*; do
-	[ -e "$bin/${program##*/}" ] || ln -s "$(readlink -f "$program")" "$bin/${program##*/}"
-done
-echo "$bin"
+touch "$bin/../complete"
+echo "run: make test KUBE=$version"

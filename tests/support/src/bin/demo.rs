@@ -5,6 +5,7 @@
 #![allow(clippy::print_stdout)]
 
 use std::io::IsTerminal;
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -30,6 +31,7 @@ fn main() -> Result<()> {
     let stage = Stage {
         path: search_path(&plugins, &cluster)?,
         cluster: &cluster,
+        variables: Vec::new(),
     };
     let ns = cluster.namespace("shop");
     furnish(&ns);
@@ -68,6 +70,8 @@ fn main() -> Result<()> {
     ns.wait_pods_ready(11);
     stage.kubectl("get nodes")?;
     stage.kubectl("get pods -n shop -o wide -l app=store")?;
+    stage.say("Building kubectl finalize ...");
+    build("demo-finalize")?;
     stage.say("The namespace legacy was deleted, but it stays Terminating. Show why.");
     stage.kubectl("get namespace legacy")?;
     stage.kubectl("finalize ns legacy --dry-run=client")?;
@@ -96,21 +100,31 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
     build("demo-etcd")?;
     let etcd = Etcd::of(3);
     etcd.wait_healthy();
-    let flags = etcd.flags().join(" ");
+    // `--cacert=FILE` becomes `ETCDCTL_CACERT=FILE`.
+    let variable = |flag: &String| {
+        let (name, value) = flag.trim_start_matches('-').split_once('=')?;
+        Some((format!("ETCDCTL_{}", name.to_uppercase()), value.to_owned()))
+    };
+    let stage = Stage {
+        variables: etcd.flags().iter().filter_map(variable).collect(),
+        path: stage.path.clone(),
+        ..*stage
+    };
+    stage.say("As for etcdctl, ETCDCTL_ENDPOINTS, _CACERT, _CERT and _KEY name the connection.");
     stage.say("The etcd of another cluster has three members with TLS. Show its health.");
-    stage.kubectl(&format!("etcd-status {flags}"))?;
+    stage.kubectl("etcd-status")?;
     stage.say("A fourth member is added, but its machine never starts. etcdctl reports all endpoints as healthy.");
     etcd.add_unstarted();
-    stage.kubectl(&format!("etcd-status {flags}"))?;
+    stage.kubectl("etcd-status")?;
     stage.say("One more failure would stop all writes. recover removes the member, and verifies the result.");
-    stage.kubectl(&format!("etcd-status recover --yes {flags}"))?;
+    stage.kubectl("etcd-status recover --yes")?;
     stage.say("A member hangs. etcd would accept a new voter now, and lose its quorum. The plugin refuses.");
     etcd.lead(1);
     etcd.member(3).server.stop();
-    stage.kubectl(&format!("etcd-status add cp4 {} --yes {flags}", etcd.peer_url(4)))?;
+    stage.kubectl(&format!("etcd-status add cp4 {} --yes", etcd.peer_url(4)))?;
     stage.say("replace knows the safe order.");
     stage.kubectl(&format!(
-        "etcd-status replace cp3 cp4 {} --dry-run=client {flags}",
+        "etcd-status replace cp3 cp4 {} --dry-run=client",
         etcd.peer_url(4)
     ))
 }
@@ -140,16 +154,29 @@ fn cni(stage: &Stage<'_>) -> Result<()> {
     cluster.run_web(2);
     let stage = Stage {
         cluster: &cluster,
-        path: stage.path.clone(),
+        path: format!("{}:{}", ssh_for(&hosts, &cluster)?.display(), stage.path),
+        variables: Vec::new(),
     };
-    let login = hosts.flags().join(" ");
-    stage.say("Two pods use Calico.");
+    stage.say("Two pods use Calico. The configuration of ssh has the login for the nodes.");
     stage.kubectl("get pods -o wide")?;
-    stage.kubectl(&format!("cni-purge list {login}"))?;
+    stage.kubectl("cni-purge list")?;
     stage.say("Remove it: first the pods, then its agent, what it has on nodes, and its API objects.");
-    stage.kubectl(&format!("cni-purge calico --yes {login}"))?;
+    stage.kubectl("cni-purge calico --yes")?;
     stage.say("No pod is Terminating. The new ones wait for the next CNI.");
     stage.kubectl("get pods -o wide")
+}
+
+/// A folder with an `ssh` that reads the configuration of these hosts. No variable can name that file.
+fn ssh_for(hosts: &Hosts, cluster: &Cluster) -> Result<PathBuf> {
+    let folder: PathBuf = cluster.dir().join("bin");
+    std::fs::create_dir_all(&folder)?;
+    let config: String = upkeep::ui::quoted(&hosts.config().to_string_lossy());
+    std::fs::write(
+        folder.join("ssh"),
+        format!("#!/bin/sh\nPATH=${{PATH#*:}}\nexec ssh -F {config} \"$@\"\n"),
+    )?;
+    std::fs::set_permissions(folder.join("ssh"), std::fs::Permissions::from_mode(0o755))?;
+    Ok(folder)
 }
 
 /// Asks on a terminal. Elsewhere the announcement is enough.
@@ -194,6 +221,7 @@ fn furnish(ns: &Ns<'_>) {
 struct Stage<'a> {
     cluster: &'a Cluster,
     path: String,
+    variables: Vec<(String, String)>,
 }
 
 impl Stage<'_> {
@@ -208,6 +236,7 @@ impl Stage<'_> {
             .args(arguments.split(' '))
             .env("KUBECONFIG", self.cluster.kubeconfig())
             .env("PATH", &self.path)
+            .envs(self.variables.iter().cloned())
             // Backups are deleted with the control plane.
             .env("XDG_STATE_HOME", self.cluster.dir())
             // The demo is not interactive.
@@ -227,10 +256,8 @@ impl Stage<'_> {
 fn plugins() -> Result<PathBuf> {
     let program = std::env::current_exe()?;
     let folder = program.parent().context("a program lies in a folder")?.to_owned();
-    for plugin in ["kubectl-evacuate", "kubectl-finalize"] {
-        if !folder.join(plugin).exists() {
-            bail!("{plugin} is not built: run 'make demo', or 'cargo build --workspace' first");
-        }
+    if !folder.join("kubectl-evacuate").exists() {
+        bail!("kubectl-evacuate is not built: run 'make demo'");
     }
     Ok(folder)
 }
