@@ -23,7 +23,7 @@ impl Draft {
                 } else {
                     "UPDATE"
                 };
-                let Some(failure) = denial(lookup, &fix.key(), verb) else {
+                let Some(failure) = denial(lookup, fix, verb) else {
                     return true;
                 };
                 denied.push((cause.key.clone(), subject(fix), verb, failure));
@@ -61,14 +61,24 @@ impl Draft {
     }
 }
 
-/// The denial of a change of the object by this run, or of the dry run of its deletion.
-fn denial<'a>(lookup: &Lookup<'a>, key: &Key, verb: &str) -> Option<&'a ApiFailure> {
-    let change = lookup.facts.refused.get(key).filter(|failure| failure.is_denial());
-    let deletion = || {
-        let answer = lookup.facts.answers.get(&Query::DryDelete(key.clone()))?;
-        answer.as_ref().err().filter(|failure| failure.is_denial())
+/// The denial of a change of the object by this run, or of the dry run of its deletion or its taint.
+fn denial<'a>(lookup: &Lookup<'a>, fix: &Fix, verb: &str) -> Option<&'a ApiFailure> {
+    let key: Key = fix.key();
+    let change = lookup.facts.refused.get(&key).filter(|failure| failure.is_denial());
+    let trial: Query = match fix {
+        Fix::TaintOutOfService { .. } => Query::DryTouch(key),
+        _ if verb == "DELETE" => Query::DryDelete(key),
+        _ => return change,
     };
-    change.or_else(|| deletion().filter(|_| verb == "DELETE"))
+    change.or_else(|| {
+        lookup
+            .facts
+            .answers
+            .get(&trial)?
+            .as_ref()
+            .err()
+            .filter(|failure| failure.is_denial())
+    })
 }
 
 fn subject(fix: &Fix) -> ObjRef {
