@@ -141,7 +141,11 @@ fn b26_a_second_run_refuses_while_the_first_is_alive_and_takes_over_when_it_is_d
         "slow",
         &kube::api::DeleteParams::default().grace_period(0),
     );
-    let ran = third.finish().expect(0);
+    let mut ran = third.finish().expect(0);
+    // The run may send its eviction before that deletion arrives.
+    for line in ["evicting pod b26/slow\n", "pod/slow evicted\n"] {
+        ran.stdout = ran.stdout.replace(line, "");
+    }
     assert_run!(ran, @"
     node/b26-a already cordoned
     node/b26-a drained
