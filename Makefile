@@ -21,8 +21,8 @@ endif
 demo demo-etcd demo-nodes: export TESTBED_BIN ?= $(CURDIR)/target/testbed/bin-demo
 
 # Gets the servers of one part of the test bed while a second command runs, and waits for both. Unlike a job in the
-# background, both sides of a pipe end with Ctrl-C.
-beside = bash -o pipefail -c 'tests/testbed/build.sh $(1) 2>&1 | cat >&2 | $(2)'
+# background, both sides of a pipe end with Ctrl-C. The progress bar of Cargo would mix with the other lines.
+beside = CARGO_TERM_PROGRESS_WHEN=never bash -o pipefail -c 'tests/testbed/build.sh $(1) 2>&1 | cat >&2 | $(2)'
 program = $(CARGO) build --locked --workspace --bin
 
 .DEFAULT_GOAL := help
@@ -32,8 +32,8 @@ help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: cargo ## Show the plugins on a temporary control plane
-	@echo "Building kubectl evacuate and a control plane. On two cores, the first build takes"
-	@echo "about 8 minutes with micromamba or conda, and 15 without."
+	@echo "Building kubectl evacuate and a control plane. On two cores, the first build"
+	@echo "takes about 9 minutes with micromamba or conda, and longer without."
 	@$(call beside,demo,$(program) kubectl-evacuate --bin demo)
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
@@ -72,7 +72,7 @@ unit: ## Run the tests that need no server
 	@$(CARGO) test --locked --workspace --lib --bins --quiet
 
 build: ## Build the plugins in target/release
-	@echo "Building the four plugins. On two cores, the first build takes about 6 minutes."
+	@echo "Building the four plugins. On two cores, the first build takes some minutes."
 	$(CARGO) build --locked --release $(PACKAGES)
 
 lint: ## Check the format, lints and code documentation

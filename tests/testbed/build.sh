@@ -373,7 +373,7 @@ done
 if [ ${#missing[@]} -gt 0 ]; then
 	need_go
 	need_space
-	say "building ${#missing[@]} programs from source, once; most take a minute or less, kube-apiserver about 5"
+	say "building ${#missing[@]} programs from source, once; each can take minutes"
 	number=0
 	for program in "${missing[@]}"; do
 		IFS='|' read -r name folder package flags target tags <<<"$program"
