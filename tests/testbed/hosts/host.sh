@@ -40,6 +40,10 @@ create_disk() {
 		mkdir "$disk/srv/testbed"
 		mount --bind "$testbed" "$disk/srv/testbed"
 		mount -o remount,bind,ro "$disk/srv/testbed"
+		if [ -n "${TESTBED_BIN:-}" ]; then
+			mkdir -p "$testbed/bin"
+			mount --bind -o ro "$TESTBED_BIN" "$disk/srv/testbed/bin"
+		fi
 	fi
 	for folder in /bin /sbin /lib*; do
 		if [ -L "$folder" ]; then
