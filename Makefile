@@ -9,7 +9,7 @@ PACKAGES := $(addprefix -p kubectl-,$(PLUGINS))
 PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 
 # With the real commit in `--version`, each commit would compile all plugins again. `make dist` checks the real one.
-demo demo-finalize demo-etcd demo-nodes test test-kubeadm test-kernels timed unit lint fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
+demo demo-finalize demo-etcd demo-nodes test test-ignored drill test-kernels timed unit lint fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
 export PROPTEST_RNG_SEED ?= 1
 export CARGO
 
@@ -26,7 +26,7 @@ beside = CARGO_TERM_PROGRESS_WHEN=never bash -o pipefail -c 'tests/testbed/build
 program = $(CARGO) build --locked --workspace --bin
 
 .DEFAULT_GOAL := help
-.PHONY: help cargo demo demo-finalize demo-etcd demo-nodes timed test test-all test-kubeadm test-kernels unit build lint bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help cargo demo demo-finalize demo-etcd demo-nodes timed test test-all test-ignored drill test-kernels unit build lint bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -53,14 +53,19 @@ test: cargo ## Run the main tests, most of them against real servers
 	@tests/run.sh $(TEST)
 
 # The second part also runs after a failure, so that one run shows all.
-test-all: ## Run all tests: also the long ones, 100,000 random cases and kubeadm (as root)
+test-all: ## Run all tests: also the long ones, 100,000 random cases and Velero (as root)
 	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--; code=$$?; \
-	$(MAKE) --no-print-directory test-kubeadm && exit $$code
+	$(MAKE) --no-print-directory test-ignored && exit $$code
 
 # One at a time, because a cluster needs the whole machine.
-test-kubeadm: cargo ## Run only the tests on clusters created by kubeadm (as root)
-	@tests/testbed/build.sh kubeadm
+test-ignored: cargo
+	@tests/testbed/build.sh new velero
 	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(TEST)
+
+# Chosen ones, without those that have passed: make drill CLUSTER=old DRILL="reboot reset" CONTINUE=1
+drill: cargo ## Play the incidents on clusters created by kubeadm (as root)
+	@$(program) drill $(addprefix --bin ,$(PROGRAMS))
+	@"$${CARGO_TARGET_DIR:-target}/debug/drill" "$(CLUSTER)" "$(DRILL)" "$(CONTINUE)"
 
 # Chosen kernels and tests: make test-kernels KERNEL=qemu TEST="wireguard netem"
 test-kernels: testbed ## Run a few tests in two other kernels, with features that this one may lack
@@ -72,11 +77,12 @@ unit: ## Run the tests that need no server
 	@$(CARGO) test --locked --workspace --lib --bins --quiet
 
 build: ## Build the plugins in target/release
-	@echo "Building the four plugins. On two cores, the first build takes some minutes."
+	@echo "Building the four plugins. On two cores, the first build takes about 6 minutes."
 	$(CARGO) build --locked --release $(PACKAGES)
 
 lint: ## Check the format, lints and code documentation
 	$(CARGO) fmt --all -- --check
+	tests/shellcheck.sh
 	$(CARGO) clippy --locked --workspace --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings -A rustdoc::private-intra-doc-links" $(CARGO) doc --locked --workspace --no-deps --document-private-items
 

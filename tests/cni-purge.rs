@@ -10,8 +10,6 @@ mod state;
 
 #[path = "cni-purge/calico.rs"]
 mod calico;
-#[path = "cni-purge/cilium.rs"]
-mod cilium;
 #[path = "cni-purge/doctor.rs"]
 mod doctor;
 #[path = "cni-purge/faults.rs"]
@@ -44,7 +42,5 @@ mod probe;
 mod rescue;
 #[path = "cni-purge/scenarios.rs"]
 mod scenarios;
-#[path = "cni-purge/small.rs"]
-mod small;
 #[path = "cni-purge/via_pod.rs"]
 mod via_pod;

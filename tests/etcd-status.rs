@@ -19,8 +19,6 @@ mod habits;
 mod hosts;
 #[path = "etcd-status/input.rs"]
 mod input;
-#[path = "etcd-status/kubeadm.rs"]
-mod kubeadm;
 #[path = "etcd-status/kubernetes.rs"]
 mod kubernetes;
 #[path = "etcd-status/layouts.rs"]
@@ -29,8 +27,6 @@ mod layouts;
 mod links;
 #[path = "etcd-status/members.rs"]
 mod members;
-#[path = "etcd-status/notes.rs"]
-mod notes;
 #[path = "etcd-status/operations.rs"]
 mod operations;
 #[path = "etcd-status/proxy.rs"]
@@ -39,8 +35,6 @@ mod proxy;
 mod quiet;
 #[path = "etcd-status/quorum.rs"]
 mod quorum;
-#[path = "etcd-status/recovery.rs"]
-mod recovery;
 #[path = "etcd-status/refusals.rs"]
 mod refusals;
 #[path = "etcd-status/secrets.rs"]
@@ -53,7 +47,5 @@ mod space;
 mod ssh_status;
 #[path = "etcd-status/storage.rs"]
 mod storage;
-#[path = "etcd-status/unfit_nodes.rs"]
-mod unfit_nodes;
 #[path = "etcd-status/whatif.rs"]
 mod whatif;

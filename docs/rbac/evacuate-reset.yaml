@@ -6,7 +6,9 @@ metadata:
 rules:
   - apiGroups: [""]
     resources: [configmaps]
-    resourceNames: [kubeadm-config, kubelet-config, kube-proxy, cluster-info, kube-flannel-cfg, canal-config]
+    resourceNames:
+      [kubeadm-config, kubelet-config, kube-proxy, cluster-info, kube-flannel-cfg, canal-config,
+       kubelet-config-1.19, kubelet-config-1.20, kubelet-config-1.21, kubelet-config-1.22, kubelet-config-1.23]
     verbs: [get]
   # The address ranges of pods show which routes belong to the CNI.
   - apiGroups: [crd.projectcalico.org, projectcalico.org]

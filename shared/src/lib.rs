@@ -14,6 +14,7 @@ pub mod error;
 pub mod finding;
 pub mod input;
 pub mod lock;
+pub mod machine;
 pub mod manual;
 pub mod node;
 pub mod output;

@@ -261,7 +261,7 @@ fn with_two_cnis_pods_move_and_budgets_hold() {
 }
 
 #[test]
-#[ignore = "takes minutes: run make test-kubeadm"]
+#[ignore = "takes minutes: run make test-all"]
 fn velero_backs_up_before_the_removal() {
     with_calico(|bed| {
         let admin = format!("--kubeconfig={}", bed.cluster.kubeconfig().display());

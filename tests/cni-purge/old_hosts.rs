@@ -5,7 +5,7 @@ use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Options, 
 
 use crate::{
     faults::RESIDUE,
-    kit::{Node, plain, run},
+    kit::{plain, run},
     leftovers::Machine,
     state::{assert_state, state},
 };
@@ -95,16 +95,6 @@ fn a_reset_machine_needs_no_cluster() {
     machine.sh("rm /etc/kubernetes/kubelet.conf");
     purge().expect(0).says("cleaned");
     assert_state(machine.host(), &clean);
-}
-
-/// Docker's containerd answers, but has no pods. dockershim is only a socket here, which never answers.
-#[test]
-fn dockershim_comes_before_the_containerd_of_docker() {
-    let Some(node) = Node::start() else { return };
-    let listen = r#"$s = IO::Socket::UNIX->new(Local => "/run/dockershim.sock", Listen => 9); warn "listening"; sleep"#;
-    let mut shim = testsupport::Live::start(node.host().command(&["perl", "-MIO::Socket::UNIX", "-e", listen]));
-    shim.wait_for("listening");
-    node.doctor(&["--only=C01"]).expect(4).says("crictl version");
 }
 
 #[test]

@@ -5,10 +5,7 @@ use std::process::Command;
 use serde_json::json;
 use testsupport::{DEFAULT_TIMEOUT, Ran, wait_for};
 
-use crate::{
-    installed::{Bed, with_calico},
-    small::{Site, hint, sh},
-};
+use crate::installed::{Bed, with_calico};
 
 /// Light hosts have no kube-proxy.
 pub const PODS: [&str; 2] = ["--probe", "--only=C30"];
@@ -102,7 +99,7 @@ fn each_planted_cause_is_named() {
                 ran.text()
             );
             on_host(&if repair.is_empty() {
-                hint(&ran, "sysctl")
+                ran.hint("sysctl")
             } else {
                 repair.to_owned()
             });
@@ -110,17 +107,14 @@ fn each_planted_cause_is_named() {
         }
         on_host("ip link set vxlan.calico down");
         let ran = bed.doctor(&PODS).expect(1);
-        on_host(&hint(
-            ran.says("node cp2: the link vxlan.calico is down"),
-            "ip link set",
-        ));
+        on_host(&ran.says("node cp2: the link vxlan.calico is down").hint("ip link set"));
         on_host("ip link show up | grep vxlan.calico");
         // It adds the routes of the link again.
         on_host("pkill -CONT calico-felix");
         wait_healthy(bed);
 
         on_host("pod ip route del default");
-        let delete = hint(&bed.doctor(&PODS).expect(1), "kubectl delete");
+        let delete = bed.doctor(&PODS).expect(1).hint("kubectl delete");
         let mut shell = Command::new("sh");
         shell.envs(bed.cluster.env()).args(["-c", &delete]);
         Ran::to_the_end(shell, DEFAULT_TIMEOUT).expect(0);
@@ -135,35 +129,4 @@ fn each_planted_cause_is_named() {
             .says_nothing_of("default/");
         assert!(bed.cluster.list("v1/Pod", "", "kubectl-upkeep/run").is_empty());
     });
-}
-
-pub fn services_and_dns(site: &Site) {
-    let (worker, line) = (site.cluster.worker(), "doctor --probe --only=C30,C31,C32");
-    assert_eq!(site.run(line).expect(0).stdout.matches(" ok").count(), 15);
-    sh(
-        &worker,
-        "pkill -STOP kube-proxy; iptables-save -t nat >/run/rules; iptables -t nat -F KUBE-SERVICES",
-    );
-    let ran = site.run(line).expect(1);
-    ran.says("node w1: kube-proxy has no rule for the Service 10.96.0.1:443");
-    assert_ne!(site.admin(&hint(&ran, "kubectl logs")), "");
-    sh(
-        &worker,
-        "ip link add kube-ipvs0 type bridge; ip addr add 10.96.0.1/32 dev kube-ipvs0",
-    );
-    site.run(line)
-        .expect(1)
-        .says("node w1: IPVS has no real server for the Service 10.96.0.1:443");
-    sh(
-        &worker,
-        "ip link del kube-ipvs0; iptables-restore </run/rules; pkill -CONT kube-proxy",
-    );
-    site.admin("kubectl -n kube-system delete deployment/coredns --cascade=foreground");
-    let ran = site.run(line).expect(1);
-    ran.says("DNS does not answer: none of its pods is Ready");
-    site.cluster
-        .shell(&hint(&ran, "kubectl describe pods"))
-        .expect(0)
-        .says("No resources found in kube-system");
-    assert_eq!(site.temporary_objects(), "");
 }

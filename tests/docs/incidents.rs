@@ -12,20 +12,24 @@ fn sources(path: &Path) -> String {
 }
 
 #[test]
-fn a_test_on_real_servers_runs_each_command() {
+fn a_drill_runs_each_command() {
     assert!(testsupport::incident_commands().count() >= 25);
-    for line in testsupport::incident_commands() {
-        let plugin = line.split(' ').next().unwrap();
-        let tests = sources(&root().join("tests").join(plugin));
-        let mut calls = tests.split("incident(").skip(1);
+    let drills: String = sources(&root().join("tests/drills"));
+    for line in read("docs/incidents.md")
+        .lines()
+        .filter_map(|line| line.strip_prefix("    kubectl "))
+    {
+        let mut calls = drills
+            .split("documented(")
+            .skip(1)
+            .chain(drills.split(".incident(").skip(1));
         assert!(
             calls.any(|call| call.trim_start().starts_with(&format!("{line:?}"))),
-            "no test calls incident({line:?}, ...)"
+            "no drill runs {line:?}"
         );
     }
 }
 
-/// Also with `--sudo`, which tests that log in as root leave out.
 #[test]
 fn each_command_is_valid_as_printed() {
     let text = read("docs/incidents.md") + &read("README.md");

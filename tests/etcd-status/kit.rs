@@ -176,23 +176,3 @@ macro_rules! on_each_release {
     };
 }
 pub(crate) use on_each_release;
-
-/// Makes tests of a function on clusters of kubeadm with etcd 3.5 and 3.6.
-macro_rules! on_kubeadm {
-    ($test:ident) => {
-        mod $test {
-            $crate::kit::on_kubeadm!(v3_5: with_etcd_3_5, $test);
-            $crate::kit::on_kubeadm!(v3_6: up, $test);
-        }
-    };
-    ($name:ident: $start:ident, $test:ident) => {
-        #[test]
-        #[ignore = "takes minutes: run make test-kubeadm"]
-        fn $name() {
-            if testsupport::Kubeadm::is_available() {
-                super::$test(&testsupport::Kubeadm::$start());
-            }
-        }
-    };
-}
-pub(crate) use on_kubeadm;

@@ -204,7 +204,7 @@ fn m3_m4_f3_members_and_nodes() {
         "apiVersion": "v1", "kind": "Pod", "spec": {"nodeName": "cp1", "containers": [{"name": "etcd", "image": "etcd",
         "livenessProbe": {"httpGet": {"path": "/health?serializable=true", "port": 2381}}}]}});
     cluster.create(probe);
-    through(&stacked, &[]).says("WARN F3  the liveness probe of etcd-probe uses /health");
+    through(&stacked, &[]).says("INFO F3  the liveness probe of etcd-probe uses /health");
 }
 
 #[test]

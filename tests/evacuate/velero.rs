@@ -6,7 +6,7 @@ use testsupport::{Cluster, Hosts, Options, Shape, Velero, incident};
 use crate::kit::{command_with, evacuate, run};
 
 #[test]
-#[ignore = "takes minutes: run make test-kubeadm"]
+#[ignore = "takes minutes: run make test-all"]
 fn only_a_completed_backup_lets_pods_leave() {
     if !Hosts::can_run() {
         return;

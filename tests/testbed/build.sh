@@ -9,11 +9,13 @@
 #   KUBE=1.20               take that release of the control plane from conda-forge
 #   TESTBED_BIN=FOLDER      link the programs there
 #
-# Without an argument, it builds what all tests need, except those with kubeadm. Arguments choose other parts:
+# Without an argument, it builds what all tests need, but not the drills. Arguments choose other parts:
 #
 #   evacuate, finalize           what the tests of one plugin start
 #   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
-#   kubeadm                      the hosts of the kubeadm cluster
+#   new, old                     the hosts of the kubeadm clusters; old needs micromamba or conda
+#   cilium, velero               what only a few drills need
+#   lint                         installs shellcheck
 #   gate                         the releases of etcd before and after each change of its rules
 set -euo pipefail
 
@@ -25,6 +27,7 @@ min_free_mib=4096
 
 # The demo takes the newest release of conda-forge, unless the next one is built already.
 demo_kube=1.34.3
+old_kube=1.23.6
 kube=v1.36.3
 kube_flags="-s -w -X k8s.io/component-base/version.gitVersion=$kube"
 kube_flags+=" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=36"
@@ -69,12 +72,15 @@ programs=(
 	"ctr|containerd|$containerd/ctr|-s -w|no version|no_btrfs,no_zfs"
 	"runc|runc|github.com/opencontainers/runc|-s -w|no version|cgo,seccomp"
 	"etcd-3.5.21|etcd-3.5.21|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.5.21"
-	"etcdctl-3.5|etcd-3.5-tools|go.etcd.io/etcd/etcdctl/v3|-s -w|no version"
+	"etcd-3.5.5|etcd-3.5.5|go.etcd.io/etcd/server/v3|-s -w|no version"
+	"etcdctl-3.5.5|etcd-3.5.5|go.etcd.io/etcd/etcdctl/v3|-s -w|no version"
+	"flanneld|flannel|github.com/flannel-io/flannel|-s -w|no version|cgo"
+	"flannel|flannel|$cni/meta/flannel|-s -w|no version|cgo"
 	"etcdutl-3.5|etcd-3.5-tools|go.etcd.io/etcd/etcdutl/v3|-s -w|no version"
 	"velero|velero|github.com/vmware-tanzu/velero/cmd/velero|-s -w|no version"
 	"velero-aws|velero-aws|github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws|-s -w|no version"
 	"gofakes3|s3|github.com/johannesboyne/gofakes3/cmd/gofakes3|-s -w|no version"
-	"calico-node|calico|$calico/node/cmd/calico-node|-s -w|no version|incomplete"
+	"calico-node|calico|$calico/node/cmd/calico-node|-w -s|no version|incomplete"
 	"calico-install|calico|$calico/cni-plugin/cmd/install|-s -w|no version|incomplete"
 	"coredns|cilium|./coredns|-s -w|no version"
 	"helm|cilium|helm.sh/helm/v4/cmd/helm|-s -w|no version"
@@ -90,7 +96,7 @@ etcds="etcd etcdctl etcdutl etcd-3.5 etcd-3.5.21 etcd-3.6.5 etcd-3.7"
 cni_plugins="cni-bandwidth cni-host-local cni-loopback cni-portmap"
 nodes="containerd containerd-shim-runc-v2 ctr crictl runc kubelet $cni_plugins"
 calicos="calico calico-felix"
-networks="calico-node calico-install coredns helm cilium-agent cilium-dbg cilium-cni cilium-operator-generic"
+ciliums="helm cilium-agent cilium-dbg cilium-cni cilium-operator-generic"
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
 die() {
@@ -134,7 +140,7 @@ conda=$(command -v micromamba || command -v mamba || command -v conda || echo "$
 
 downloaded() { # name of a program of Kubernetes, release; prints its path
 	local packages=(kubernetes-server kubernetes-client) prefix log
-	[ "$1" != kubelet ] || packages=(kubernetes-node)
+	[[ " $control_plane " == *" $1 "* ]] || packages=(kubernetes-node)
 	prefix=$store/${packages[0]}-$2
 	if [ ! -e "$prefix/complete" ]; then
 		[ -n "$conda" ] || return 1
@@ -207,15 +213,17 @@ build() { # name, folder, package, flags, target, tags
 		explain_failure "$log"
 	fi
 	rm -f "$log"
-	if [ "$1" = calico ]; then
-		# Its source code has the manifest with which users install it.
-		cp -f "$(cd "$module" && GOFLAGS=-mod=mod go list -m -f '{{.Dir}}' "$calico")/manifests/calico.yaml" "${5%/*}/"
-	fi
-	if [ "$1" = cilium-agent ]; then
-		# The chart, the scripts of its image, and the BPF programs that it compiles when it runs.
-		(cd "$(cd "$module" && go list -m -f '{{.Dir}}' "$cilium")" &&
-			cp -rf bpf install/kubernetes/cilium plugins/cilium-cni/*.sh images/cilium/init-container.sh "${5%/*}/")
-	fi
+	from_source() { (cd "$(cd "$module" && GOFLAGS=-mod=$mod go list -m -f '{{.Dir}}' "$1")" && cp -rf "${@:2}" "${part%/*}/"); }
+	# The manifests with which users install them, and the other files of their images.
+	case $1 in
+	calico) from_source "$calico" manifests/calico.yaml ;;
+	calico-node) from_source "$calico" node/filesystem confd/etc ;;
+	flanneld) from_source "$3" Documentation/kube-flannel.yml ;;
+	cilium-agent)
+		from_source "$cilium" bpf install/kubernetes/cilium plugins/cilium-cni/{install-plugin,cni-uninstall}.sh \
+			images/cilium/init-container.sh
+		;;
+	esac
 	mv "$part" "$5"
 	say "  done in $((SECONDS - started)) s"
 }
@@ -313,7 +321,23 @@ for part in "${@:-test}"; do
 		prepare_etcd_faults
 		chosen+=" $etcds etcd-3.7.0"
 		;;
-	test | kubeadm)
+	new | old)
+		prepare_hosts
+		prepare_nodes || die "cannot create the hosts of a kubeadm cluster"
+		install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
+		install_tool busybox busybox "need a kubeadm cluster"
+		chosen+=" $part kubectl etcdctl crictl coredns cni-bridge $cni_plugins"
+		[ "$part" = old ] || chosen+=" $control_plane $nodes etcdutl kubeadm kube-proxy calico calico-node calico-install"
+		[ "$part" = new ] || chosen+=" etcd-3.5.5 etcdctl-3.5.5 etcdutl-3.5 flanneld flannel"
+		;;
+	cilium)
+		install_tool clang-19 clang-19 "need Cilium"
+		install_tool bpftool bpftool "need Cilium"
+		chosen+=" $ciliums"
+		;;
+	lint) command -v shellcheck >/dev/null || install shellcheck || true && exit ;;
+	velero) chosen+=" velero velero-aws gofakes3" ;;
+	test)
 		prepare_hosts
 		prepare_etcd_faults
 		install_tool bpftool bpftool "remove BPF programs from cgroups"
@@ -321,10 +345,7 @@ for part in "${@:-test}"; do
 		install_tool busybox busybox "run the scripts for nodes with its shell"
 		chosen+=" $control_plane $etcds etcd-3.4 krew validate-krew-manifest"
 		[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl $calicos cni-bridge $cni_plugins"
-		if prepare_nodes; then
-			chosen+=" $nodes containerd-1.6"
-			[ "$part" != kubeadm ] || chosen+=" kubeadm kube-proxy etcdctl-3.5 etcdutl-3.5 velero velero-aws gofakes3 $networks"
-		fi
+		! prepare_nodes || chosen+=" $nodes containerd-1.6"
 		;;
 	*) die "unknown argument: $part" "the first lines of build.sh list the parts" ;;
 	esac
@@ -385,18 +406,21 @@ if [ ${#missing[@]} -gt 0 ]; then
 	say "all servers are in $bin"
 fi
 
-if is_chosen kubeadm; then
-	mkdir -p "$bed/etcd/usr/local/bin"
-	for name in etcd etcdctl etcdutl; do cp -L "$bin/$name-3.5" "$bed/etcd/usr/local/bin/$name"; done
-	"$here/archive.sh" localhost/etcd:3.5 '' "$bed/etcd" "$bin/etcd-3.5.tar"
-	install_tool clang-19 clang-19 "need Cilium"
-	"$here/kubeadm/networks.sh" "$bin" "$store" || say "warning: cannot create the images of Calico and Cilium"
-	install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
-	if image=$("$here/kubeadm/image.sh" "$bin" "$store"); then
-		ln -sfn "${image#"$bed/"}" "$bed/kubeadm-host"
-	else
-		say "warning: cannot create the hosts of the kubeadm cluster: tests on them are skipped"
-	fi
+! is_chosen cilium-agent || "$here/kubeadm/networks.sh" "$bin" "$store" cilium
+if is_chosen new; then
+	"$here/kubeadm/networks.sh" "$bin" "$store" coredns calico
+	"$here/kubeadm/image.sh" "$bin" "$store" new
+fi
+if is_chosen old; then
+	mkdir -p "$bin/old"
+	for name in kubeadm kubelet kubectl kube-{apiserver,controller-manager,scheduler,proxy}; do
+		found=$(downloaded "$name" $old_kube) || die "cannot get Kubernetes $old_kube from conda-forge" \
+			"the old cluster needs micromamba or conda; 'make drill CLUSTER=new' does not"
+		link "$found" "old/$name"
+	done
+	for name in etcd etcdctl; do link "$bin/$name-3.5.5" "old/$name"; done
+	"$here/kubeadm/networks.sh" "$bin" "$store" coredns flannel
+	"$here/kubeadm/image.sh" "$bin" "$store" old
 fi
 
 # Deletes programs that no branch has used for a month.

@@ -12,8 +12,9 @@ use kube::ResourceExt as _;
 use upkeep::{
     Error, Result,
     client::{Agent, Connection, Limits, Options, connect_with},
+    machine::runtime_conflict,
     pods::NodePods,
-    ssh::{Host, Hosts, Pending, address},
+    ssh::{Evidence, Host, HostError, Hosts, Pending, address},
     ui::{Ui, escape, human_duration, rerun},
 };
 
@@ -253,7 +254,19 @@ async fn machines(
                 false => (gather::node::read(&host, &patterns, cli.timeout).await, Vec::new()),
             }
         };
-        let (machine, output) = pending.until(&escape(&name), work).await;
+        let (mut machine, output) = pending.until(&escape(&name), work).await;
+        if let Some((info, local)) = node
+            .status
+            .as_ref()
+            .and_then(|status| status.node_info.as_ref())
+            .zip(machine.local.as_ref().ok())
+            && local.is_root
+            && local.joined_by.is_some()
+            && let Some(said) = runtime_conflict(&info.container_runtime_version, &local.runtime.socket)
+        {
+            let next = "correct the settings of its kubelet, and start it".to_owned();
+            machine.local = Err(HostError::Script(Evidence { node: name, said, next }));
+        }
         (
             machine,
             Seen {

@@ -147,6 +147,17 @@ impl Run<'_> {
             render::preview::show(ui, format, preview);
             self.note_objects();
         }
+        let is_local = |node: &str| self.access.host(node).is_some_and(|host| host.is_local());
+        if let Some(plan) = preview
+            .nodes
+            .iter()
+            .find(|plan| !plan.plan.switch_off.is_empty() && is_local(&plan.node))
+        {
+            ui.warning(&format!(
+                "this command runs on node {}, so it cannot test that SSH still reaches that node afterwards",
+                escape(&plan.node)
+            ));
+        }
         self.warn_of_owners(objects.filter(|_| self.installed.is_none()));
         if preview.is_empty() {
             let report = Report::default();

@@ -509,10 +509,10 @@
 
 - id: F3
   title: Liveness probe fails during alarms
-  levels: WARN
+  levels: INFO
   meaning: >-
     The liveness probe of an etcd pod uses `/health`, which fails during an alarm and without a leader. The kubelet then keeps
-    restarting etcd.
+    restarting etcd. Old releases of kubeadm write this probe.
   fix: Change the path of the probe to `/livez`. Before etcd 3.5.11, use `/health?exclude=NOSPACE&serializable=true`.
   sources: [https://github.com/etcd-io/etcd/issues/14497, https://github.com/etcd-io/etcd/issues/13340]
 

@@ -10,7 +10,7 @@ use super::address::is_address;
 use super::error::HostError;
 use super::meaning::Place;
 use super::sockets::Sockets;
-use super::{Host, SshArgs, frame};
+use super::{Host, SshArgs, frame, local};
 use crate::ui;
 
 /// Options that the user cannot change, because the pipes and the framing depend on them. `ssh` uses the first value of
@@ -52,6 +52,20 @@ impl Host {
         if !is_address(&self.address) {
             return Err(self.place(purpose).bad_address());
         }
+        let mut command = match (self.is_local, has_password) {
+            (true, true) => local::shell(&frame::start_with_password()),
+            (true, false) => local::shell(&frame::start(self.shared.args.sudo)),
+            (false, _) => self.ssh(purpose, has_password),
+        };
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .kill_on_drop(true);
+        Ok(command)
+    }
+
+    fn ssh(&self, purpose: Purpose<'_>, has_password: bool) -> Command {
         let socket = self.shared.sockets.as_ref().map(|all| all.path(&self.address));
         let mut command = Command::new(&self.shared.ssh);
         if self.shared.is_old {
@@ -72,18 +86,14 @@ impl Host {
         {
             command.env("SSH_ASKPASS", program).env("SSH_ASKPASS_REQUIRE", "force");
         }
-        command
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped());
-        command.kill_on_drop(true);
+
         // Ctrl-C must reach only this program, which can then end or undo its work. To ask the user, ssh has to stay in
         // the group that owns the terminal.
         #[cfg(unix)]
         if purpose != Purpose::Ask {
             command.process_group(0);
         }
-        Ok(command)
+        command
     }
 
     /// For messages.

@@ -92,7 +92,7 @@ mod tests {
     /// In a process group of its own.
     fn start(script: Script) -> Child {
         let mut sh = Command::new("sh");
-        sh.env("LC_ALL", "C").args(["-c", script.0]).process_group(0);
+        sh.env("LC_ALL", "C").args(["-c", script.body]).process_group(0);
         sh.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         sh.spawn().unwrap()
     }

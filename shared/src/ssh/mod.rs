@@ -15,6 +15,7 @@ mod command;
 mod error;
 mod files;
 mod frame;
+mod local;
 mod meaning;
 mod pending;
 mod pod;
@@ -41,6 +42,7 @@ use tokio::sync::{Mutex, Semaphore};
 use crate::error::{Error, Result};
 use crate::pods::NodePods;
 use crate::ui::Ui;
+use local::ThisNode;
 use sockets::Sockets;
 
 /// How many scripts run at the same time, on all nodes together. The others wait; their time limit starts later.
@@ -48,7 +50,10 @@ const PARALLEL: usize = 32;
 
 /// A shell script for `sh`. It is a constant, so that no data can become part of it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Script(&'static str);
+pub struct Script {
+    body: &'static str,
+    has_functions: bool,
+}
 
 impl Script {
     /// A script in POSIX sh. It runs with `LC_ALL=C`, and its data is on stdin.
@@ -56,7 +61,28 @@ impl Script {
     /// All its processes end with the connection, except those that ignore SIGTERM or have a session of their own
     /// (`setsid`, `systemd-run`).
     pub const fn new(text: &'static str) -> Self {
-        Self(text)
+        Self {
+            body: text,
+            has_functions: false,
+        }
+    }
+
+    /// The same after [`prelude!`](crate::prelude) and the shell functions of [`crate::machine`].
+    pub const fn on_node(text: &'static str) -> Self {
+        Self {
+            body: text,
+            has_functions: true,
+        }
+    }
+
+    /// All that `sh` runs.
+    pub fn text(self) -> String {
+        let functions: &str = if self.has_functions {
+            &crate::machine::FUNCTIONS
+        } else {
+            ""
+        };
+        [functions, self.body].concat()
     }
 }
 
@@ -72,6 +98,7 @@ struct Shared {
     /// With `--via=pod`, they replace `ssh`.
     pods: Option<NodePods>,
     ssh: PathBuf,
+    this_node: Option<ThisNode>,
     /// See [`command::is_old`].
     is_old: bool,
     sudo: sudo::Sudo,
@@ -91,15 +118,21 @@ impl Hosts {
     /// # Errors
     /// There is no `ssh` in `PATH`, or no file at `--ssh-identity`.
     pub fn new(args: &SshArgs, ui: &Ui) -> Result<Self> {
-        let ssh = which::which("ssh").map_err(|_| {
-            Error::failed("cannot connect to nodes: there is no ssh in PATH").hint("install the OpenSSH client")
-        })?;
+        let this_node = ThisNode::find(args);
+        // It may be the only node that the command needs.
+        let ssh = which::which("ssh")
+            .ok()
+            .or(this_node.as_ref().map(|_| "ssh".into()))
+            .ok_or_else(|| {
+                Error::failed("cannot connect to nodes: there is no ssh in PATH").hint("install the OpenSSH client")
+            })?;
         args.check_identity()?;
         let sockets = Sockets::new(&ssh);
         // An answer helps only if later commands share the connection.
         let can_ask = sockets.is_some() && ui.is_stdin_tty() && !args.is_batch();
         let shared = Shared {
             pods: None,
+            this_node,
             is_old: command::is_old(&ssh),
             sudo: sudo::Sudo::default(),
             ssh,
@@ -119,6 +152,7 @@ impl Hosts {
         let shared = Shared {
             pods: Some(pods.clone()),
             ssh: PathBuf::new(),
+            this_node: None,
             is_old: false,
             sudo: sudo::Sudo::default(),
             args: SshArgs::default(),
@@ -145,6 +179,7 @@ impl Hosts {
             node: node.to_owned(),
             address: address.to_owned(),
             once: false,
+            is_local: self.is_local(node, address),
         }
     }
 }
@@ -157,6 +192,7 @@ pub struct Host {
     address: String,
     /// See [`Host::once`].
     once: bool,
+    is_local: bool,
 }
 
 impl Host {
@@ -164,6 +200,11 @@ impl Host {
     #[must_use]
     pub fn once(self) -> Self {
         Self { once: true, ..self }
+    }
+
+    /// Whether it is the machine that runs this program. Then scripts run without SSH.
+    pub fn is_local(&self) -> bool {
+        self.is_local
     }
 
     /// The name of the node.

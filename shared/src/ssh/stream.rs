@@ -5,12 +5,12 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, ReadBuf};
-use tokio::process::{Child, ChildStderr, ChildStdin, ChildStdout};
+use tokio::process::{Child, ChildStderr};
 use tokio::task::JoinHandle;
 
 use super::Host;
 use super::command::Purpose;
-use super::error::HostError;
+use super::error::{Evidence, HostError};
 use super::meaning::{Ended, Place};
 use super::run::ended;
 
@@ -22,8 +22,8 @@ const KEPT: usize = 16 * 1024;
 /// If it fails before the first byte arrives, the error contains a [`HostError`] ([`io::Error::get_ref`]).
 pub struct Stream {
     /// Nothing after a shutdown.
-    input: Option<ChildStdin>,
-    output: ChildStdout,
+    input: Option<Box<dyn AsyncWrite + Send + Sync + Unpin>>,
+    output: Box<dyn AsyncRead + Send + Sync + Unpin>,
     /// Whether a byte has arrived. Then the end of the output is the end of the connection, and no error.
     works: bool,
     /// Waits until `ssh` ends. Nothing after its result was used.
@@ -39,6 +39,9 @@ impl Host {
     /// # Errors
     /// `ssh` does not start. All other errors occur when the stream is used.
     pub async fn stream(&self, to: &str) -> Result<Stream, HostError> {
+        if self.is_local {
+            return Ok(self.direct(to).await);
+        }
         let purpose = Purpose::Forward(to);
         let place = self.place(purpose);
         let mut child = self
@@ -50,12 +53,39 @@ impl Host {
             return Err(place.not_started(&io::Error::from(io::ErrorKind::BrokenPipe)));
         };
         Ok(Stream {
-            input: Some(input),
-            output,
+            input: Some(Box::new(input)),
+            output: Box::new(output),
             works: false,
             failure: Some(tokio::spawn(failure(child, stderr, place))),
             _host: self.clone(),
         })
+    }
+
+    async fn direct(&self, to: &str) -> Stream {
+        let mut stream = Stream {
+            input: Some(Box::new(tokio::io::sink())),
+            output: Box::new(tokio::io::empty()),
+            works: false,
+            failure: None,
+            _host: self.clone(),
+        };
+        match tokio::net::TcpStream::connect(to).await {
+            Ok(connection) => {
+                drop(connection.set_nodelay(true));
+                let (output, input) = connection.into_split();
+                stream.output = Box::new(output);
+                stream.input = Some(Box::new(input));
+            }
+            Err(error) => {
+                let evidence = Evidence {
+                    node: self.node.clone(),
+                    said: error.to_string(),
+                    next: String::new(),
+                };
+                stream.failure = Some(tokio::spawn(async { Some(HostError::Forward(evidence)) }));
+            }
+        }
+        stream
     }
 }
 

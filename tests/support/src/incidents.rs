@@ -31,3 +31,22 @@ pub fn incident<'a>(line: &'a str, values: &[&'a str]) -> Vec<&'a str> {
     words.extend(values);
     words
 }
+
+/// The same as one line, with the plugin, and with `--sudo` if the page has it there.
+#[track_caller]
+pub fn documented(line: &str, values: &str) -> String {
+    assert!(
+        PAGE.contains(&format!("    kubectl {line}\n")),
+        "docs/incidents.md does not have {line:?}"
+    );
+    let (start, values) = (
+        line.trim_end_matches(" --sudo"),
+        Vec::from_iter(values.split_whitespace()),
+    );
+    format!(
+        "{} {}{}",
+        line.split(' ').next().unwrap(),
+        incident(start, &values).join(" "),
+        &line[start.len()..]
+    )
+}

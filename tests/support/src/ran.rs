@@ -96,6 +96,16 @@ impl Ran {
             .to_owned()
     }
 
+    /// The same, or a hint that is only such a command.
+    #[track_caller]
+    pub fn hint(&self, start: &str) -> String {
+        let text: String = self.text();
+        let found = text
+            .split_once(&format!("'{start}"))
+            .or(text.split_once(&format!("hint: {start}")));
+        format!("{start}{}", found.expect(&text).1.split(['\'', '\n']).next().unwrap())
+    }
+
     /// Asserts that the output does not contain this text.
     #[track_caller]
     pub fn says_nothing_of(&self, text: &str) -> &Self {

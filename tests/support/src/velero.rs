@@ -7,10 +7,6 @@ use serde_json::json;
 
 use crate::{Cluster, DEFAULT_TIMEOUT, Hosts, Live, Ran, binaries, uplink, wait_for};
 
-const SERVERS: &str = "export AWS_EC2_METADATA_DISABLED=true AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
-gofakes3 -backend=memory -host=127.0.0.1:9000 -initialbucket=backups -quiet &
-KUBECONFIG=/root/velero.conf exec velero server --plugin-dir=/root/plugins --store-validation-frequency=2s";
-
 /// A server in the namespace `velero`. Dropping this stops it.
 pub struct Velero {
     _session: Live,
@@ -18,6 +14,19 @@ pub struct Velero {
 }
 
 impl Velero {
+    /// Starts the bucket and the server on a host. It needs `/root/velero.conf` and `/root/plugins`.
+    pub const SERVERS: &str = "export AWS_EC2_METADATA_DISABLED=true AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
+gofakes3 -backend=memory -host=127.0.0.1:9000 -initialbucket=backups -quiet &
+KUBECONFIG=/root/velero.conf exec velero server --plugin-dir=/root/plugins --store-validation-frequency=2s";
+
+    /// The storage location for that bucket.
+    pub fn location() -> serde_json::Value {
+        let config = json!({"region": "test", "s3Url": "http://127.0.0.1:9000", "s3ForcePathStyle": "true", "checksumAlgorithm": ""});
+        json!({"apiVersion": "velero.io/v1", "kind": "BackupStorageLocation",
+            "metadata": {"name": "default", "namespace": "velero"},
+            "spec": {"provider": "aws", "default": true, "objectStorage": {"bucket": "backups"}, "config": config}})
+    }
+
     /// Creates only the namespace and the custom resource definitions.
     pub fn define(cluster: &Cluster) {
         Self::client(cluster, "velero install --crds-only").expect(0);
@@ -38,10 +47,7 @@ impl Velero {
     /// Returns when its storage location is Available.
     pub fn start(cluster: &Cluster) -> Self {
         Self::define(cluster);
-        let config = json!({"region": "test", "s3Url": "http://127.0.0.1:9000", "s3ForcePathStyle": "true", "checksumAlgorithm": ""});
-        cluster.create(json!({"apiVersion": "velero.io/v1", "kind": "BackupStorageLocation",
-            "metadata": {"name": "default", "namespace": "velero"},
-            "spec": {"provider": "aws", "default": true, "objectStorage": {"bucket": "backups"}, "config": config}}));
+        cluster.create(Self::location());
         let hosts = Hosts::start(1);
         let host = hosts.host(1);
         for (program, folder) in [
@@ -60,7 +66,7 @@ impl Velero {
             "velero",
             &json!({"client-certificate-data": cert, "client-key-data": key}),
         );
-        fs::write(host.root().join("root/velero.sh"), SERVERS).unwrap();
+        fs::write(host.root().join("root/velero.sh"), Self::SERVERS).unwrap();
         let mut session = uplink::run(cluster, &hosts, host, "sh /root/velero.sh");
         session.wait_for("marking as available");
         wait_for("the storage location", DEFAULT_TIMEOUT, || {

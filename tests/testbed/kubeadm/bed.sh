@@ -1,14 +1,17 @@
 #!/usr/bin/env bash
-# Runs a cluster created by the real kubeadm: three stacked control planes and an optional worker. The hosts are namespaces of
-# this machine (host.sh). One more namespace is around them, for the operator. It has the bridge between the hosts, and all
-# processes end with its first process.
+# Runs a cluster created by the real kubeadm. The hosts are namespaces of this machine (host.sh). One more namespace is around
+# them, for the operator. It has the bridge between the hosts, and all processes end with its first process.
 #
-#   bed.sh run [worker]     runs until the end of stdin (Ctrl-D). When the cluster is ready, it prints the ID of the first process
-#                           in the outer namespaces, the folder of the cluster, its cgroup, and the image of its hosts
-#   bed.sh run small        the same with one control plane and two workers
+#   bed.sh run new|old three|single|bare
 #
-# Needs root, and the image of ../build.sh. OLD_ETCD can name the container image of etcd 3.5.
+# It runs until the end of stdin (Ctrl-D). When the cluster is ready, it prints the ID of the first process in the outer
+# namespaces, and the folder of the cluster. Needs root, and `../build.sh new` or `old`.
+#
+#   three    cp1, cp2, cp3 behind a load balancer, and w1
+#   single   cp1, w1, w2
+#   bare     the same, with plain bridges in place of Calico or Flannel, and without DNS
 set -euo pipefail
+shopt -s extglob
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 say() { printf 'testbed: %s\n' "$*" >&2; }
@@ -37,47 +40,48 @@ remove_leftovers() { # folder of all runs
 }
 
 host() { "$here/host.sh" "$@"; }
-in_cp1() { host exec cp1 "$@"; }
+kubectl() { "$IMAGE/root/usr/bin/kubectl" --kubeconfig "$BED/admin.kubeconfig" --cache-dir "$BED/cache" "$@"; }
+address() { if [[ $1 == w* ]]; then echo "10.77.0.2${1#w}"; else echo "10.77.0.1${1#cp}"; fi; }
+by_age() { if [ "$CLUSTER" = new ]; then echo "$1"; else echo "$2"; fi; }
 
-node_registration() { # name, number
+node_registration() { # name
 	cat <<-YAML
 		nodeRegistration:
-		  name: $1
-		  criSocket: unix:///run/containerd/containerd.sock
 		  imagePullPolicy: Never
 		  ignorePreflightErrors: [SystemVerification]
-		  kubeletExtraArgs: [{name: node-ip, value: 10.77.0.$2}]
-		${OLD_ETCD:+$patches}
+		  kubeletExtraArgs: $(by_age "[{name: node-ip, value: $(address "$1")}]" "{node-ip: $(address "$1")}")
 	YAML
 }
 
-readonly patches='patches: {directory: /root/patches}'
 readonly token=abcdef.0123456789abcdef
 readonly certificate_key=0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 
 init_config() {
 	cat <<-YAML
-		apiVersion: kubeadm.k8s.io/v1beta4
+		apiVersion: kubeadm.k8s.io/$(by_age v1beta4 v1beta3)
 		kind: InitConfiguration
 		bootstrapTokens: [{token: $token, ttl: 24h0m0s}]
 		certificateKey: "$certificate_key"
 		localAPIEndpoint: {advertiseAddress: 10.77.0.11, bindPort: 6443}
-		$(node_registration cp1 11)
+		$(node_registration cp1)
 		---
-		apiVersion: kubeadm.k8s.io/v1beta4
+		apiVersion: kubeadm.k8s.io/$(by_age v1beta4 v1beta3)
 		kind: ClusterConfiguration
-		kubernetesVersion: $(in_cp1 kubeadm version --output short)
+		kubernetesVersion: $(cat "$IMAGE/version")
 		clusterName: upkeep
-		controlPlaneEndpoint: 10.77.0.1:6443
-		networking: {podSubnet: 10.88.0.0/16, serviceSubnet: 10.96.0.0/16}
+		controlPlaneEndpoint: "$ENDPOINT"
+		networking: {podSubnet: $(by_age 10.88.0.0/16 10.244.0.0/16), serviceSubnet: 10.96.0.0/16}
 		---
 		apiVersion: kubelet.config.k8s.io/v1beta1
 		kind: KubeletConfiguration
-		failCgroupV1: false
+		$(by_age 'failCgroupV1: false' '')
 		failSwapOn: false
 		cgroupDriver: cgroupfs
 		enforceNodeAllocatable: []
-		localStorageCapacityIsolation: false
+		$(by_age 'localStorageCapacityIsolation: false' 'featureGates: {LocalStorageCapacityIsolation: false}')
+		# The disk is that of this machine, and no image can be pulled again.
+		imageGCHighThresholdPercent: 100
+		evictionHard: {nodefs.available: "0%", imagefs.available: "0%"}
 		---
 		apiVersion: kubeproxy.config.k8s.io/v1alpha1
 		kind: KubeProxyConfiguration
@@ -87,75 +91,100 @@ init_config() {
 	YAML
 }
 
-join_config() { # name, number
+join_config() { # name
 	cat <<-YAML
-		apiVersion: kubeadm.k8s.io/v1beta4
+		apiVersion: kubeadm.k8s.io/$(by_age v1beta4 v1beta3)
 		kind: JoinConfiguration
 		discovery:
-		  bootstrapToken: {apiServerEndpoint: "10.77.0.1:6443", token: $token, unsafeSkipCAVerification: true}
-		$(node_registration "$1" "$2")
+		  bootstrapToken: {apiServerEndpoint: "${ENDPOINT:-10.77.0.11:6443}", token: $token, unsafeSkipCAVerification: true}
+		$(node_registration "$1")
 	YAML
 	[[ $1 == w* ]] || cat <<-YAML
 		controlPlane:
-		  localAPIEndpoint: {advertiseAddress: 10.77.0.$2, bindPort: 6443}
+		  localAPIEndpoint: {advertiseAddress: $(address "$1"), bindPort: 6443}
 		  certificateKey: "$certificate_key"
 	YAML
 }
 
 boot() { # name
 	host on "$1"
-	for _ in {1..300}; do
-		! host exec "$1" test -S /run/containerd/containerd.sock 2>/dev/null || return 0
+	for _ in {1..900}; do
+		! host exec "$1" test -s /run/site.state 2>/dev/null || return 0
 		sleep 0.1
 	done
-	die "containerd of $1 did not start"
+	die "the container runtime of $1 did not start"
 }
 
-# kubeadm writes two flags that etcd 3.5 does not know.
-use_old_etcd() { # host
-	host exec "$1" ctr --namespace k8s.io images import - <"$OLD_ETCD" >/dev/null
-	host exec "$1" sh -c 'mkdir /root/patches && cat >/root/patches/etcd+json.yaml' <<-YAML
-		- {op: replace, path: /spec/containers/0/image, value: "localhost/etcd:3.5"}
-		- {op: test, path: /spec/containers/0/command/5, value: --feature-gates=InitialCorruptCheck=true}
-		- {op: replace, path: /spec/containers/0/command/5, value: --experimental-initial-corrupt-check=true}
-		- {op: remove, path: /spec/containers/0/command/-1}
-	YAML
+# Once for each image. Docker changes the firewall, so it runs only in a host.
+load_images() {
+	local file
+	boot w2
+	for file in "$IMAGE"/images/*; do host exec w2 docker load <"$file"; done
+	host exec w2 sh -c 'docker rm -f site && docker image prune -f'
+	host off w2
+	mv "$BED/hosts/w2/docker" "$IMAGE/docker"
+	rm -rf "$IMAGE/images" "$BED"/{hosts,logs}/w2
 }
 
 kubeadm_on() { # host, command, further arguments; the configuration is on stdin
 	local name=$1 log=$BED/logs/$1-kubeadm-$2.log
 	host exec "$name" sh -c 'cat >/root/kubeadm.yaml'
-	[ -z "${OLD_ETCD:-}" ] || use_old_etcd "$name"
 	host exec "$name" kubeadm "${@:2}" --config /root/kubeadm.yaml >"$log" 2>&1 </dev/null || {
 		tail -30 "$log" >&2
 		die "kubeadm $2 failed on $name"
 	}
 }
 
-form_cluster() { # [worker]
-	local name number booting=() others="cp2 cp3 ${1:+w1}"
-	[ "$1" != small ] || export others="w1 w2" SMALL=1
-	for name in cp1 $others; do
-		boot $name &
+# Prints the stock manifest of the pod network, with the image of the test bed. Its BIRD cannot do IPIP.
+manifest() {
+	sed "s|image: docker.io/.*|image: localhost/$(by_age calico flannel):1|; /CALICO_IPV4POOL_IPIP/{n;s/Always/Never/}" \
+		"$(dirname "$(readlink -e "$BIN/$(by_age calico flanneld)")")"/*.y*ml
+}
+
+# A bridge on each host, and routes to the others, until the next boot.
+bridges() { # name of the configuration, the first two numbers of its addresses
+	local name other number
+	for name in $HOSTS; do
+		number=0
+		for other in $HOSTS; do
+			if [ "$other" != "$name" ]; then
+				host exec "$name" ip route add "$2.$number.0/24" via "$(address "$other")"
+			else
+				host exec "$name" tee "/etc/cni/net.d/$1.conflist" <<-JSON
+					{"cniVersion": "$(by_age 1.0.0 0.4.0)", "name": "testbed", "plugins": [
+					  {"type": "bridge", "bridge": "$(by_age cni0 pods0)", "isGateway": true, "ipMasq": true, "hairpinMode": true, "ipam": {
+					    "type": "host-local", "ranges": [[{"subnet": "$2.$number.0/24"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
+					  {"type": "portmap", "capabilities": {"portMappings": true}}]}
+				JSON
+			fi
+			number=$((number + 1))
+		done
+	done
+}
+
+form_cluster() {
+	local name number booting=()
+	[ ! -d "$IMAGE/images" ] || load_images
+	for name in $HOSTS; do
+		boot "$name" &
 		booting+=($!)
 	done
 	for number in "${booting[@]}"; do wait "$number"; done
+	[ "$SHAPE" != bare ] || bridges 10-testbed "$(by_age 10.88 10.244)"
 	say "kubeadm init"
 	init_config | kubeadm_on cp1 init --upload-certs --skip-phases=addon/coredns
-	in_cp1 cat /etc/kubernetes/admin.conf >"$BED/admin.kubeconfig"
-	for number in 1 2 3; do
-		sed "s|https://10.77.0.1:|https://10.77.0.1$number:|" "$BED/admin.kubeconfig" >"$BED/admin-cp$number.kubeconfig"
-	done
-	# One after another, because etcd accepts one new member at a time. The worker is last, so that its pod network is the last one.
-	for name in $others; do
+	host exec cp1 cat /etc/kubernetes/admin.conf >"$BED/admin.kubeconfig"
+	manifest >"$BED/network.yaml"
+	cp "$here/networks/dns.yaml" "$BED/"
+	[ "$SHAPE" = three ] || kubectl taint node cp1 "node-role.kubernetes.io/$(by_age control-plane master)-"
+	[ "$SHAPE" = bare ] || kubectl create -f "$BED/network.yaml" -f "$BED/dns.yaml"
+	# One after another: etcd accepts one new member at a time, and nodes get their pod networks in this order.
+	for name in ${HOSTS#cp1}; do
 		say "kubeadm join on $name"
-		number=1${name#cp}
-		[[ $name != w* ]] || number=2${name#w}
-		join_config $name "$number" | kubeadm_on $name join
+		join_config "$name" | kubeadm_on "$name" join
 	done
-	kubectl=("$IMAGE/root/usr/bin/kubectl" --kubeconfig "$BED/admin.kubeconfig")
-	"${kubectl[@]}" wait --for=condition=Ready --timeout=60s nodes --all >/dev/null
-	"${kubectl[@]}" wait --for=condition=Ready --timeout=60s --namespace kube-system pods --all >/dev/null
+	kubectl wait --for=condition=Ready --timeout=3m nodes --all
+	kubectl wait --for=condition=Ready --timeout=3m --all-namespaces pods --all
 }
 
 # The first process of the outer namespaces. It becomes the parent of orphaned processes, and bash reaps them.
@@ -174,17 +203,20 @@ inside() {
 	done
 }
 
-run() { # [worker]
+run() { # cluster, shape
 	local bed all pid
 	[ "$(id -u)" -eq 0 ] || die "the kubeadm cluster needs root"
 	bed=$(cd "$here/../../.." && pwd)/target/testbed
-	IMAGE=$(readlink -e "$bed/kubeadm-host") || die "the image of the hosts is missing: run 'tests/testbed/build.sh kubeadm' first"
+	export CLUSTER=$1 SHAPE=$2 BIN=${TESTBED_BIN:-$bed/bin} HOSTS='cp1 w1 w2' ENDPOINT=
+	[ "$SHAPE" != three ] || HOSTS='cp1 cp2 cp3 w1' ENDPOINT=10.77.0.1:6443
+	IMAGE=$(readlink -e "$BIN/host-$1") || die "the image of the hosts is missing: run 'tests/testbed/build.sh $1' first"
 	all=$(realpath "$bed")/kubeadm
 	mkdir -p "$all"
 	remove_leftovers "$all"
 	BED=$(mktemp -d "$all/XXXXXX")
 	CGROUP=upkeep-kubeadm-$$
 	export BED IMAGE CGROUP
+	declare -p CLUSTER SHAPE BIN HOSTS ENDPOINT IMAGE CGROUP >"$BED/settings"
 	mkdir "$BED/logs" "$BED/hosts"
 	exec 8>"$BED/lock"
 	flock 8
@@ -202,7 +234,7 @@ run() { # [worker]
 	done
 	pid=$(pgrep -P $unshare)
 	# The test can end while this waits for the cluster.
-	nsenter --target "$pid" --mount --net --pid -- "$here/bed.sh" form "${1:-}" </dev/null >"$BED/logs/form.log" 2>&1 &
+	nsenter --target "$pid" --mount --net --pid -- "$here/bed.sh" form </dev/null >"$BED/logs/form.log" 2>&1 &
 	local forming=$! gone=
 	while kill -0 $forming 2>/dev/null; do
 		gone=0
@@ -211,7 +243,7 @@ run() { # [worker]
 		[ $gone -ne 1 ] || exit 0
 	done
 	wait $forming || { cat "$BED/logs/form.log" >&2 && : >"$BED/keep" && die "cannot create the cluster; the logs are in $BED/logs"; }
-	echo "ready $pid $BED $CGROUP $IMAGE"
+	echo "ready $pid $BED"
 	while read -r _; do :; done
 }
 
@@ -222,9 +254,10 @@ take_down() {
 	if [ -e "$BED/keep" ]; then rm -rf "$BED/hosts"; else rm -rf "$BED"; fi
 }
 
-case ${1:-} in
-run) run "${2:-}" ;;
+case $* in
+'run '@(new|old)' '@(three|single|bare)) run "$2" "$3" ;;
 inside) inside ;;
-form) form_cluster "${2:-}" ;;
-*) die "usage: bed.sh run [worker]" ;;
+form) form_cluster ;;
+'bridges '*) . "$BED/settings" && "$@" ;;
+*) die "usage: bed.sh run new|old three|single|bare" ;;
 esac

@@ -11,7 +11,7 @@
 # that of its first process.
 set -euo pipefail
 
-: "${BED:?the folder of the bed}" "${CGROUP:?}" "${IMAGE:?}"
+. "${BED:?the folder of the bed}/settings"
 name=$2
 disk=$BED/hosts/$name
 case $name in
@@ -97,12 +97,17 @@ case $1 in
 on)
 	[ ! -e "$disk/power" ] || { echo "error: host $name is already on" >&2 && exit 1; }
 	if [ ! -d "$disk" ]; then
-		mkdir -p "$disk"/{upper/etc,work,root,containerd} "$BED/logs/$name"
+		mkdir -p "$disk"/{upper/etc,work,root,containerd,docker} "$BED/logs/$name"
 		echo "$name" >"$disk/upper/etc/hostname"
 		tr -d - </proc/sys/kernel/random/uuid >"$disk/upper/etc/machine-id"
 		# Hard links are enough for layers and blobs, because they never change. The databases do.
-		cp -al "$IMAGE/containerd/." "$disk/containerd/"
-		(cd "$IMAGE/containerd" && find . -name '*.db' -exec cp --remove-destination {} "$disk/containerd/{}" \;)
+		if [ "$CLUSTER" = new ]; then
+			cp -al "$IMAGE/containerd/." "$disk/containerd/"
+			(cd "$IMAGE/containerd" && find . -name '*.db' -exec cp --remove-destination {} "$disk/containerd/{}" \;)
+		elif [ -d "$IMAGE/docker" ]; then
+			cp -al "$IMAGE/docker/overlay2" "$disk/docker/"
+			cp -a "$IMAGE/docker/image" "$disk/docker/"
+		fi
 	fi
 	setsid "$0" supervise "$name" </dev/null >>"$BED/logs/$name.console" 2>&1 &
 	until first_process >/dev/null; do

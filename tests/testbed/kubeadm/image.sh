@@ -1,18 +1,28 @@
 #!/usr/bin/env bash
-# Creates the image for the hosts of the kubeadm cluster: a Debian root file system with kubelet, containerd and sshd, and the
-# container images of the control plane, unpacked in a containerd folder.
+# Creates the image for the hosts of a kubeadm cluster: a Debian root file system with kubelet, a container runtime and sshd,
+# and the container images.
 #
-#   image.sh BIN STORE     prints the folder in STORE; its name is a hash of this script and of all programs
+#   image.sh BIN STORE new|old     links host-new or host-old into BIN
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 bin=$1
 store=$2
+cluster=$3
 # The documentation of kubeadm uses haproxy in front of several API servers. Here it runs outside of the hosts.
 packages=systemd,systemd-sysv,dbus,openssh-server,iptables,conntrack,socat,ethtool,iproute2,iputils-ping,kmod,procps
-packages+=,ipset,nftables,ca-certificates,haproxy,curl
-programs=(kubeadm kubelet kubectl containerd containerd-shim-runc-v2 ctr runc etcd etcdctl etcdutl kube-apiserver
-	kube-controller-manager kube-scheduler kube-proxy cni-bridge cni-host-local cni-loopback cni-portmap)
+packages+=,ca-certificates,haproxy,curl,sudo,busybox-static
+if [ "$cluster" = new ]; then
+	packages+=,ipset,nftables
+	kube=$bin backend=nft network=calico
+	programs=("$bin"/{containerd,containerd-shim-runc-v2,ctr,runc,etcdctl})
+else
+	packages+=,docker.io,docker-registry
+	kube=$bin/old backend=legacy network=flannel
+	programs=()
+fi
+programs+=("$kube"/{kubeadm,kubelet,kubectl})
+version=$("$kube/kubeadm" version --output short | grep -oE '^v[0-9.]+')
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
 die() {
@@ -22,18 +32,11 @@ die() {
 
 key=$({
 	cat "$here/image.sh" "$here/../archive.sh" "$here"/files/*
-	echo "$packages"
-	for program in "${programs[@]}"; do
-		found=$(readlink -e "$bin/$program") || die "$program is missing in $bin"
-		echo "${found##*/store/}"
-	done
+	readlink -e "${programs[@]}" "$kube/etcd" "$bin"/{cni-bridge,crictl,coredns.tar,"$network.tar"} | sed 's|.*/store/||'
 } | sha256sum | cut -c1-16)
-done_folder=$store/kubeadm-host-$key
-if [ -d "$done_folder" ]; then
-	touch "$done_folder"
-	echo "$done_folder"
-	exit 0
-fi
+done_folder=$store/host-$cluster-$key
+ln -sfnr "$done_folder" "$bin/host-$cluster"
+[ ! -d "$done_folder" ] || exec touch "$done_folder"
 
 part=$done_folder.part
 root=$part/root
@@ -47,7 +50,7 @@ mkdir -p "$part"
 trap cleanup EXIT
 started=$SECONDS
 
-make_root() {
+install_debian() {
 	local release mirror
 	release=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
 	# The Debian mirror of this machine.
@@ -55,31 +58,56 @@ make_root() {
 		awk -v release="$release" '$1 == release && $2 == "main" { print $3; exit }')
 	[ -n "$mirror" ] || die "the apt sources have no Debian mirror"
 	say "installing Debian for the hosts of the kubeadm cluster"
-	mmdebstrap --variant=essential --include="$packages" --dpkgopt=force-unsafe-io \
+	unshare --mount mmdebstrap --variant=essential --include="$packages" --dpkgopt=force-unsafe-io \
 		--dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' \
 		--dpkgopt='path-exclude=/usr/share/locale/*' "$release" "$root" "$mirror" >"$part/mmdebstrap.log" 2>&1 ||
 		{ tail -20 "$part/mmdebstrap.log" >&2 && die "mmdebstrap failed"; }
 }
 
+make_root() {
+	local debian
+	debian=$store/debian-$(sha256sum <<<"$packages" | cut -c1-16)
+	[ -d "$debian" ] || { install_debian && mv "$root" "$debian"; }
+	cp -a "$debian" "$root"
+}
+
+configure_new() {
+	sed "s|@PAUSE@|$(image_of pause)|" "$here/files/containerd.toml" >"$root/etc/containerd/config.toml"
+	cp "$here/files/containerd.service" "$root/lib/systemd/system/"
+}
+
+configure_old() {
+	local name
+	for name in iptables ip6tables; do chroot "$root" update-alternatives --quiet --set $name /usr/sbin/$name-legacy; done
+	echo '{"exec-opts": ["native.cgroupdriver=cgroupfs"], "storage-driver": "overlay2"}' >"$root/etc/docker/daemon.json"
+	# As in Docker's own package of containerd.
+	echo 'disabled_plugins = ["cri"]' >"$root/etc/containerd/config.toml"
+	install -D "$here/files/runc.sh" "$root/usr/local/sbin/runc"
+	install "$here/files/crictl.sh" "$root/usr/bin/crictl"
+	cp "$here/files/cri.cfg" "$root/etc/haproxy/"
+	printf '[Service]\nExecStart=/usr/sbin/haproxy -db -n 100 -f /etc/haproxy/cri.cfg\n' >"$root/lib/systemd/system/cri-v1.service"
+	ln -s /lib/systemd/system/cri-v1.service "$wants/"
+}
+
 configure_root() {
 	local unit program wants=$root/etc/systemd/system/multi-user.target.wants
-	for program in kubeadm kubelet kubectl containerd containerd-shim-runc-v2 ctr runc etcdctl; do
-		cp -L "$bin/$program" "$root/usr/bin/"
-	done
-	mkdir -p "$root"/opt/cni/bin "$root"/etc/{cni/net.d,containerd,kubernetes} "$root/var/log/journal" "$root/root/.ssh" "$wants"
+	cp -L "${programs[@]}" "$root/usr/bin/"
+	# For drills. The plugins do not look there.
+	install -Dt "$root/opt/drill" "$kube/etcdctl" "$bin/crictl" "$here/files/site.sh"
+	mkdir -p "$root"/opt/cni/bin "$root"/etc/{cni/net.d,containerd,kubernetes/manifests} "$root/var/log/journal" "$wants"
 	for program in "$bin"/cni-*; do
 		cp -L "$program" "$root/opt/cni/bin/${program##*/cni-}"
 	done
-	sed "s|@PAUSE@|$(image_of pause)|" "$here/files/containerd.toml" >"$root/etc/containerd/config.toml"
-	cp "$here"/files/*.service "$root/lib/systemd/system/"
+	"configure_$cluster"
+	cp "$here"/files/{kubelet,site}.service "$root/lib/systemd/system/"
 	cp "$here/files/haproxy.cfg" "$root/etc/haproxy/testbed.cfg"
-	for unit in containerd kubelet ssh; do
+	for unit in containerd kubelet ssh site; do
 		ln -sf "/lib/systemd/system/$unit.service" "$wants/"
 	done
 	# Disables units for real machines: devices, consoles, clocks. Also timers that would run during a test.
 	for unit in systemd-{sysctl,modules-load,udevd,remount-fs,timesyncd,networkd,resolved,logind,random-seed}.service \
 		dev-hugepages.mount dev-mqueue.mount sys-{kernel-debug,kernel-tracing,kernel-config,fs-fuse-connections}.mount \
-		proc-sys-fs-binfmt_misc.automount getty.target console-getty.service haproxy.service \
+		proc-sys-fs-binfmt_misc.automount getty.target console-getty.service {haproxy,docker-registry}.service \
 		{apt-daily,apt-daily-upgrade,fstrim,e2scrub_all,dpkg-db-backup}.timer; do
 		ln -sf /dev/null "$root/etc/systemd/system/$unit"
 	done
@@ -94,14 +122,15 @@ configure_root() {
 	echo "nameserver 127.0.0.1" >"$root/etc/resolv.conf"
 	chroot "$root" ssh-keygen -q -t ed25519 -N '' -C operator -f /root/ssh-key
 	mv "$root/root/ssh-key" "$part/ssh-key"
-	mv "$root/root/ssh-key.pub" "$root/root/.ssh/authorized_keys"
-	chmod 700 "$root/root" "$root/root/.ssh"
-	chmod 600 "$root/root/.ssh/authorized_keys"
-	printf 'PermitRootLogin prohibit-password\nUsePAM no\nUseDNS no\n' >"$root/etc/ssh/sshd_config.d/testbed.conf"
+	chroot "$root" useradd --create-home --password '*' ops
+	echo 'ops ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/ops"
+	install -D -m 644 "$root/root/ssh-key.pub" "$root/home/ops/.ssh/authorized_keys"
+	printf '%s\n' '127.0.0.1 localhost' 10.77.0.{'11 cp1','12 cp2','13 cp3','21 w1','22 w2'} >"$root/etc/hosts"
+	printf 'UsePAM no\nUseDNS no\n' >"$root/etc/ssh/sshd_config.d/testbed.conf"
 }
 
 image_of() { # etcd; prints the image name that kubeadm uses
-	"$bin/kubeadm" config images list --kubernetes-version "$("$bin/kubeadm" version --output short)" 2>/dev/null |
+	"$kube/kubeadm" config images list --kubernetes-version "$version" 2>/dev/null |
 		grep "/$1:" || die "kubeadm has no image for $1"
 }
 
@@ -110,7 +139,7 @@ copy_with_libraries() { # folder, programs of the root file system
 	shift
 	for file in "$@"; do
 		mkdir -p "$folder$(dirname "$file")"
-		cp -L "$root$file" "$folder$file"
+		cp "$root$(chroot "$root" realpath "$file")" "$folder$file"
 		{ chroot "$root" ldd "$file" 2>/dev/null || true; } | grep -o '/lib[^ ]*' | while read -r library; do
 			mkdir -p "$folder$(dirname "$library")"
 			cp -Lu "$root$library" "$folder$library"
@@ -118,9 +147,34 @@ copy_with_libraries() { # folder, programs of the root file system
 	done
 }
 
-# containerd unpacks the images once. Each host gets hard links to the result.
 make_images() {
-	local name program files=$part/files ctr=("$bin/ctr" --address "$part/run/containerd.sock" --namespace k8s.io)
+	local name program files=$part/files
+	mkdir "$part/images"
+	for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy etcd pause; do
+		mkdir -p "$files/usr/local/bin"
+		[ $name = pause ] || cp -L "$kube/$name" "$files/usr/local/bin/"
+		# The programs of conda-forge are not static.
+		[ "$cluster" = new ] || copy_with_libraries "$files" /lib/x86_64-linux-gnu/lib{pthread.so.0,dl.so.2,resolv.so.2}
+		case $name in
+		pause) gcc -static -Os -s -o "$files/pause" "$here/files/pause.c" ;;
+		etcd) cp -L "$kube"/etcd?tl "$files/usr/local/bin/" ;;
+		kube-proxy)
+			copy_with_libraries "$files" /usr/sbin/{xtables-$backend-multi,conntrack} \
+				$(cd "$root" && printf '/%s ' usr/lib/*/xtables/*.so)
+			[ "$cluster" = old ] || copy_with_libraries "$files" /usr/sbin/{nft,ipset}
+			for program in ip{,6}tables{,-save,-restore}; do
+				ln -s xtables-$backend-multi "$files/usr/sbin/$program"
+			done
+			;;
+		esac
+		"$here/../archive.sh" "$(image_of $name)" "$([ $name != pause ] || echo /pause)" "$files" "$part/images/$name.tar"
+	done
+	cp -L "$bin"/{coredns,"$network"}.tar "$part/images/"
+}
+
+# containerd unpacks the images once. Each host gets hard links to the result. Docker does that in a host: see bed.sh.
+unpack_images() {
+	local name ctr=("$bin/ctr" --address "$part/run/containerd.sock" --namespace k8s.io)
 	mkdir -p "$part/run"
 	printf 'version = 3\nroot = "%s/containerd"\nstate = "%s/run"\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime", "io.containerd.nri.v1.nri"]\n[grpc]\n  address = "%s/run/containerd.sock"\n[ttrpc]\n  address = "%s/run/containerd.sock.ttrpc"\n' \
 		"$part" "$part" "$part" "$part" >"$part/containerd.toml"
@@ -130,36 +184,22 @@ make_images() {
 		[ ! -S "$part/run/containerd.sock" ] || break
 		sleep 0.1
 	done
-	for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy etcd pause; do
-		mkdir -p "$files/usr/local/bin"
-		case $name in
-		pause) gcc -static -Os -s -o "$files/pause" "$here/files/pause.c" ;;
-		etcd) cp -L "$bin/etcd" "$bin/etcdctl" "$bin/etcdutl" "$files/usr/local/bin/" ;;
-		kube-proxy)
-			cp -L "$bin/kube-proxy" "$files/usr/local/bin/"
-			copy_with_libraries "$files" /usr/sbin/{xtables-nft-multi,nft,conntrack,ipset} \
-				$(cd "$root" && printf '/%s ' usr/lib/*/xtables/*.so)
-			for program in ip{,6}tables{,-save,-restore}; do
-				ln -s xtables-nft-multi "$files/usr/sbin/$program"
-			done
-			;;
-		*) cp -L "$bin/$name" "$files/usr/local/bin/" ;;
-		esac
-		"$here/../archive.sh" "$(image_of $name)" "$([ $name != pause ] || echo /pause)" "$files" "$part/image.tar"
-		"${ctr[@]}" images import --snapshotter overlayfs "$part/image.tar" >/dev/null 2>"$part/import.log" ||
+	for name in "$part"/images/*; do
+		"${ctr[@]}" images import --snapshotter overlayfs "$name" >/dev/null 2>"$part/import.log" ||
 			{ cat "$part/import.log" "$part/containerd.log" >&2 && die "cannot import the image $name"; }
 	done
 	kill "$containerd_pid"
 	wait "$containerd_pid" || true
 	containerd_pid=
-	rm -rf "$part"/{run,image.tar,import.log,containerd.toml}
+	rm -rf "$part"/{run,images,import.log,containerd.toml}
 }
 
 make_root
 configure_root
 say "creating the container images of the control plane"
 make_images
+[ "$cluster" = old ] || unpack_images
+echo "$version" >"$part/version"
 mv "$part" "$done_folder"
 trap - EXIT
 say "  done in $((SECONDS - started)) s ($(du -sm "$done_folder" | cut -f1) MiB)"
-echo "$done_folder"

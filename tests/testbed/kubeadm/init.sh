@@ -8,8 +8,10 @@ root=$BED/hosts/$name/root
 
 mount -t overlay "$name" -o "lowerdir=$IMAGE/root,upperdir=$BED/hosts/$name/upper,workdir=$BED/hosts/$name/work" "$root"
 # The overlays of containers cannot be on another overlay. The logs are in the folder of the cluster, so that they stay.
-mkdir -p "$root/var/lib/containerd"
-mount --bind "$BED/hosts/$name/containerd" "$root/var/lib/containerd"
+for runtime in containerd docker; do
+	mkdir -p "$root/var/lib/$runtime"
+	mount --bind "$BED/hosts/$name/$runtime" "$root/var/lib/$runtime"
+done
 [ -d "$BED/logs/$name/journal" ] || cp -a "$root/var/log/." "$BED/logs/$name/"
 mount --bind "$BED/logs/$name" "$root/var/log"
 
@@ -67,6 +69,11 @@ cat /proc/sys/kernel/random/uuid >"$root/run/boot-id"
 mount --bind "$root/run/boot-id" "$root/proc/sys/kernel/random/boot_id"
 # Writing to this file would restart this machine.
 [ ! -e "$root/proc/sysrq-trigger" ] || mount --bind /dev/null "$root/proc/sysrq-trigger"
+# The kubelet would set these for the whole machine.
+for setting in vm/overcommit_memory kernel/panic kernel/panic_on_oops; do
+	echo 0 >"$root/run/${setting#*/}"
+	mount --bind "$root/run/${setting#*/}" "$root/proc/sys/$setting"
+done
 
 hostname "$name"
 ip link set lo up
@@ -76,20 +83,6 @@ ip address add "$address/24" dev eth0
 ip link set eth0 address "02:00:00:00:00:${address##*.}" up
 ip route add default via 10.77.0.1
 echo 1 >/proc/sys/net/ipv4/ip_forward
-
-# The pod network: a bridge on each host, and routes to the others. kube-controller-manager assigns these networks to the nodes
-# in the order in which they join.
-pod_network() { echo "10.88.$(($1 > 10 ? $1 - 8 : $1 - 1)).0/24"; }
-number=$((${address##*.} - 10))
-for other in 1 2 3 11 ${SMALL:+12}; do
-	[ "$other" -eq "$number" ] || ip route add "$(pod_network $other)" via "10.77.0.$((10 + other))"
-done
-cat >"$root/etc/cni/net.d/10-testbed.conflist" <<CONFLIST
-{"cniVersion": "1.0.0", "name": "testbed", "plugins": [
-  {"type": "bridge", "bridge": "cni0", "isGateway": true, "ipMasq": true, "hairpinMode": true, "ipam": {
-    "type": "host-local", "ranges": [[{"subnet": "$(pod_network $number)"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
-  {"type": "portmap", "capabilities": {"portMappings": true}}]}
-CONFLIST
 
 cd "$root"
 mkdir -p mnt/old

@@ -33,11 +33,7 @@ pub use self::{
 };
 use crate::{access::Access, decide::unread::Unread, gather::cluster::Reader};
 
-const SCRIPT: Script = Script::new(concat!(
-    upkeep::prelude!(),
-    include_str!("../../../../shared/cni/src/gather/node/common.sh"),
-    include_str!("probe.sh")
-));
+const SCRIPT: Script = Script::on_node(include_str!("probe.sh"));
 /// How many temporary pods start at the same time.
 const AT_ONCE: usize = 32;
 

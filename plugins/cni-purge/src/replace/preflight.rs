@@ -49,6 +49,20 @@ impl Facts<'_> {
                 .any(|link| link.name == name)
         };
         let mut found: Vec<Refusal> = self.detection().into_iter().chain(self.reverse_path()).collect();
+        let blind = self
+            .nodes
+            .iter()
+            .filter(|(_, local)| !local.tools.contains("conntrack") && !local.tools.contains("nf_conntrack"));
+        let blind: Vec<&str> = blind.map(|(name, _)| *name).collect();
+        if !blind.is_empty() {
+            found.push(Refusal::new(
+                format!(
+                    "the probes cannot see the source addresses of packets on {}",
+                    list(blind, 5)
+                ),
+                "install the package conntrack there",
+            ));
+        }
         if self.calico.is_none() {
             found.push(Refusal::new(
                 "Calico is not installed",

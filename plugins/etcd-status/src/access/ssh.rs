@@ -12,19 +12,19 @@ use jiff::Timestamp;
 use kube::Api;
 use upkeep::{
     client::Connection,
-    ssh::{Hosts, SshArgs},
+    ssh::{Hosts, Script, SshArgs},
     ui::Ui,
 };
 
 use super::{FORWARDED_REQUEST, MAX_PODS, api_server, connect, last_look};
 use crate::{
-    facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Pod},
+    facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Pod, Sample},
     gather::{
         Clients, Collector, NO_CERTIFICATE, Target, kubernetes,
         machines::{Reached, look},
         parse,
     },
-    options::Options,
+    options::{Options, names_a_cluster},
 };
 
 /// The control plane nodes.
@@ -46,12 +46,14 @@ impl Nodes {
     /// # Errors
     /// There is no `ssh`, or no kubeconfig and no `--ssh-host`.
     pub async fn open(options: &Options, ssh: &SshArgs, ui: &Ui) -> upkeep::Result<Self> {
-        let connection = match connect(options, ui).await {
-            Err(error) if ssh.ssh_hosts.is_empty() => return Err(error),
+        let (connection, hosts) = (connect(options, ui).await, Hosts::new(ssh, ui)?);
+        let may_be_local: bool = hosts.this_node().is_some() && !names_a_cluster(&options.kube);
+        let connection = match connection {
+            Err(error) if ssh.ssh_hosts.is_empty() && !may_be_local => return Err(error),
             connection => connection.map_err(|error| error.to_string()),
         };
         Ok(Self {
-            hosts: Hosts::new(ssh, ui)?,
+            hosts,
             named: ssh.ssh_hosts.iter().cloned().collect(),
             connection,
             limit: options.timeout,
@@ -60,7 +62,60 @@ impl Nodes {
     }
 
     /// Reads the nodes, and queries all members through them.
-    pub async fn facts(&self, mut collector: Collector) -> (Facts, Clients) {
+    pub async fn facts(&self, collector: Collector) -> (Facts, Clients) {
+        let first = self.read(collector.clone()).await;
+        if self.add_peers(&first.0) {
+            self.read(collector).await
+        } else {
+            first
+        }
+    }
+
+    /// Without any list of nodes, the member on this machine knows the others. Returns whether one is new.
+    fn add_peers(&self, facts: &Facts) -> bool {
+        let mut seen = self.seen.borrow_mut();
+        let before: usize = seen.len();
+        let has_list: bool = facts.kubernetes.is_some() || facts.last_look.is_some() || !self.named.is_empty();
+        if has_list
+            || !self
+                .hosts
+                .this_node()
+                .is_some_and(|host| seen.contains_key(host.node()))
+        {
+            return false;
+        }
+        for member in facts
+            .samples
+            .iter()
+            .filter_map(Sample::local_list)
+            .flat_map(|list| list.iter())
+            .filter(|member| member.is_started())
+        {
+            if let Some(peer) = member.peer_urls.first().and_then(|url| parse(url, true).ok())
+                && !seen.values().any(|address| *address == peer.host)
+            {
+                seen.entry(member.name.clone()).or_insert(peer.host);
+            }
+        }
+        seen.len() > before
+    }
+
+    /// Adds this machine if it is a control plane node of the cluster in the kubeconfig, or if there is no kubeconfig.
+    async fn add_this_node(&self) {
+        const BELONGS: Script =
+            Script::new(r#"cd /etc/kubernetes && [ -d pki/etcd ] && grep -qF "server: $(cat)" ./*.conf"#);
+        let server: &str = self.server().unwrap_or_default().trim_end_matches('/');
+        if let Some(host) = self.hosts.this_node()
+            && host.succeed(BELONGS, server.as_bytes(), self.limit).await.is_ok()
+        {
+            self.seen
+                .borrow_mut()
+                .entry(host.node().to_owned())
+                .or_insert(host.address().to_owned());
+        }
+    }
+
+    async fn read(&self, mut collector: Collector) -> (Facts, Clients) {
         let began = Timestamp::now();
         let (kubernetes, mut nodes) = futures::join!(self.kubernetes(began), self.look(&self.named));
         let mut facts = Facts::default();
@@ -73,6 +128,9 @@ impl Nodes {
             }
             Err(reason) => {
                 facts.last_look = self.server().and_then(last_look::load);
+                if facts.last_look.is_none() {
+                    self.add_this_node().await;
+                }
                 let (nodes, hint) = self.without_api_server(facts.last_look.as_ref(), began);
                 facts.access_errors.push(AccessError { reason, hint });
                 nodes

@@ -18,7 +18,7 @@ use crate::{
     plan::{Cluster, Node, Task},
 };
 
-const SCRIPT: Script = Script::new(concat!(upkeep::prelude!(), include_str!("node.sh")));
+const SCRIPT: Script = Script::on_node(include_str!("node.sh"));
 /// A part of an upload, in bytes.
 const PART: u64 = 16 << 20;
 

@@ -7,11 +7,6 @@ own=/etc/kubernetes/kubectl-upkeep
 entries=/run/kubectl-upkeep-etcd
 now=$(date -u +%Y%m%dT%H%M%SZ)
 
-fail() { echo "$1" >&2; exit 1; }
-
-# The rest of the function also runs if the connection ends.
-to_the_end() { trap '' HUP INT TERM PIPE; }
-
 # /tmp may forbid programs.
 make_work() {
     work=$(mktemp -d /var/lib/kubectl-upkeep.XXXXXX)
@@ -169,19 +164,17 @@ restore() { # image, data directory, member or upload, token, name, peer URL, bu
     sync "$2"
 }
 
-read -r count
-set --
-while [ $# -lt "$count" ]; do
-    IFS= read -r word
-    set -- "$@" "$word"
-done
-case $1 in
-locks | lock | unlock | has_etcdutl) ;;
-*)
-    # A function of a killed run can still be at work.
-    exec 9>$entries.lock
-    flock 9
-    mkdir -p $own
-    ;;
-esac
-"$@"
+main() {
+    case $1 in
+    locks | lock | unlock | has_etcdutl) ;;
+    *)
+        # A function of a killed run can still be at work.
+        exec 9>$entries.lock
+        flock 9
+        mkdir -p $own
+        ;;
+    esac
+    "$@"
+}
+
+with_words main

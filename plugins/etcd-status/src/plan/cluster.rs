@@ -197,9 +197,9 @@ impl Cluster {
             .iter()
             .fold(error, |error, (why, hint)| error.caused_by(why).hint(hint));
         match self.access.is_empty() {
-true => error.hint("operations need the permission to create pods/exec in kube-system (Role etcd-status-exec), or --ssh --sudo, or --cacert, --cert and --key"),
-false => error,
-}
+            true => error.hint("raise --timeout, or re-run with --ssh --sudo"),
+            false => error,
+        }
     }
 }
 

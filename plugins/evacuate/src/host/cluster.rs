@@ -35,6 +35,7 @@ impl From<core::Node> for Node {
             is_control_plane: is_control_plane(&node),
             has_etcd_role: has_role(&node),
             system: format!("{} {}", info.kubelet_version, info.os_image),
+            runtime: info.container_runtime_version,
             name: node.name,
             uid: node.uid,
         }

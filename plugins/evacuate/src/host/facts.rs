@@ -2,13 +2,14 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    ops::{Deref, RangeInclusive},
     path::PathBuf,
 };
 
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Taint;
 use serde::{Deserialize, Serialize};
-use upkeep::ssh::HostError;
+use upkeep::{machine::DOCKERSHIM, ssh::HostError};
 
 use crate::facts::Ready;
 
@@ -44,22 +45,18 @@ pub struct Node {
     pub has_etcd_role: bool,
     /// The version of its kubelet, and its operating system.
     pub system: String,
+    /// `containerRuntimeVersion`.
+    pub runtime: String,
 }
 
 #[derive(Debug, Clone, Default)]
 pub struct Machine {
-    pub is_root: bool,
-    pub id: String,
-    pub boot_id: String,
+    pub common: upkeep::machine::Machine,
     /// Whether this program runs on it.
     pub is_local: bool,
-    /// In seconds since 1970.
-    pub clock: i64,
-    pub hostname: String,
     pub addresses: Vec<String>,
     /// `systemctl is-system-running`. Empty without systemd.
     pub state: String,
-    pub units: Vec<Unit>,
     /// What turns swap on at boot.
     pub swap: Vec<String>,
     pub is_swapping: bool,
@@ -70,10 +67,12 @@ pub struct Machine {
     pub needs_reboot: Option<bool>,
     /// The minor version of kubeadm.
     pub kubeadm: Option<u32>,
-    /// That of the container runtime.
-    pub socket: String,
-    /// Whether it has crictl, or a curl that can replace it.
-    pub has_cri_client: bool,
+    /// Whether crictl can talk to its runtime.
+    pub has_crictl: bool,
+    /// How many containers of pods a reset has to remove. Nothing if the runtime does not list them.
+    pub containers: Option<usize>,
+    /// Other containers that a reset would remove, because of their names.
+    pub lookalikes: Vec<String>,
     /// What a reset deletes, relative to `/etc/kubernetes`.
     pub files: BTreeSet<String>,
     /// `pki/ca.crt`.
@@ -99,15 +98,6 @@ pub enum Stage {
     /// Its files are incomplete, or those of a failed join.
     Changed,
     Joined,
-}
-
-/// A unit of systemd: the kubelet, a distribution that contains it, or a container runtime.
-#[derive(Debug, Clone, Default)]
-pub struct Unit {
-    pub name: String,
-    pub is_kubelet: bool,
-    pub is_active: bool,
-    pub starts_at_boot: bool,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -145,6 +135,10 @@ pub struct Kubeadm {
     pub has_own_etcd: bool,
     pub has_shared_endpoint: bool,
     pub forbids_swap: bool,
+    /// The minor releases of kubeadm that can join with these settings.
+    pub releases: Option<RangeInclusive<u32>>,
+    /// Where a join puts the data of etcd.
+    pub etcd_folder: String,
     /// The API server and the CA for new nodes.
     pub server: String,
     pub ca: String,
@@ -169,7 +163,7 @@ pub struct Resident {
 #[serde(rename_all = "camelCase")]
 pub struct Reboot {
     pub boot_id: String,
-    /// [`Machine::clock`].
+    /// The clock of the machine, in seconds since 1970.
     pub clock: i64,
     /// The [`Resident::owner`] of the pods that were Ready.
     pub awaited: Vec<String>,
@@ -217,7 +211,39 @@ pub struct Image {
     pub is_pinned: bool,
 }
 
+/// The flag of the kubelet under which a backup has the socket of its runtime.
+pub const ENDPOINT: &str = "container-runtime-endpoint";
+
+impl Saved {
+    /// Empty if it is unknown. Backups of 0.3.0 have only the flags that kubeadm wrote.
+    pub fn socket(&self) -> &str {
+        let default: &str = if self.kubelet_flags.contains_key("network-plugin") {
+            DOCKERSHIM
+        } else {
+            ""
+        };
+        self.kubelet_flags.get(ENDPOINT).map_or(default, String::as_str)
+    }
+}
+
+impl Deref for Machine {
+    type Target = upkeep::machine::Machine;
+
+    fn deref(&self) -> &Self::Target {
+        &self.common
+    }
+}
+
 impl Machine {
+    /// The socket as kubeadm takes it.
+    pub fn cri_socket(&self) -> String {
+        if self.socket == DOCKERSHIM {
+            self.socket.clone()
+        } else {
+            format!("unix://{}", self.socket)
+        }
+    }
+
     pub fn is_joined(&self) -> bool {
         self.files.contains("kubelet.conf")
     }
@@ -227,7 +253,7 @@ impl Machine {
     }
 
     pub fn runs_kubelet(&self) -> bool {
-        self.port_user.is_some() || self.units.iter().any(|unit| unit.is_kubelet && unit.is_active)
+        self.port_user.is_some() || self.units.iter().any(|unit| unit.is_kubelet() && unit.is_active())
     }
 
     /// The mounts of the kubelet with data that outlive their pods.

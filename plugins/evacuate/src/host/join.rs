@@ -74,6 +74,18 @@ impl Work<'_> {
             .hint(hint))
     }
 
+    /// Runs the checks of kubeadm while the node still works.
+    pub(super) async fn check_join(&self, scene: &Scene) -> Result<()> {
+        let case = self.case(scene, &[]);
+        let configuration = case.join_configuration(case.identified()?, &Saved::default(), "unused.0000000000000000");
+        let errors: Vec<u8> = self.act(scene, &["preflight", &configuration.to_string()], b"").await?;
+        case.check_preflight(&String::from_utf8_lossy(&errors))?;
+        if scene.is_control_plane(self.options) {
+            self.shared_keys(scene).await?;
+        }
+        Ok(())
+    }
+
     /// The kubelet takes it over. So the scheduler never sees the node without its taints.
     async fn create_node(&self, name: &str, saved: &Saved) -> Result<()> {
         let node = Node {
@@ -114,7 +126,7 @@ impl Work<'_> {
                 node: Some(node.clone()),
                 ..Scene::default()
             };
-            donor.machine = Some(self.idle_machine(&self.host(&donor)).await);
+            donor.machine = Some(self.idle_machine(&donor).await);
             match self
                 .case(&donor, &[])
                 .identified()
@@ -144,7 +156,7 @@ impl Work<'_> {
         };
         self.wait(name, "become Ready", lacks).await?;
         // For example that of the encryption of Secrets.
-        let now = self.idle_machine(&self.host(scene)).await?.api_server_flags;
+        let now = self.idle_machine(scene).await?.api_server_flags;
         let lost: Vec<String> = scene
             .saved
             .iter()

@@ -18,13 +18,31 @@ use crate::facts::Ready;
 
 impl Work<'_> {
     pub(super) async fn read_kubeadm(&self) -> Result<Kubeadm> {
-        let (config, info, proxy, kubelet) = try_join!(
+        let (config, info, proxy, mut kubelet) = try_join!(
             self.setting("kube-system", "kubeadm-config", "ClusterConfiguration"),
             self.setting("kube-public", "cluster-info", "kubeconfig"),
             self.setting("kube-system", "kube-proxy", "kubeconfig.conf"),
             self.setting("kube-system", "kubelet-config", "kubelet"),
         )?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        let minor: Option<u32> = text(&config["kubernetesVersion"])
+            .split('.')
+            .nth(1)
+            .and_then(|minor| minor.parse().ok());
+        if let Some(minor @ ..24) = minor
+            && kubelet.is_null()
+        {
+            // The role of 0.3.0 cannot read it. Then swap counts as forbidden.
+            kubelet = self
+                .setting("kube-system", &format!("kubelet-config-1.{minor}"), "kubelet")
+                .await
+                .unwrap_or_default();
+        }
+        let oldest: u32 = match config["apiVersion"].as_str() {
+            Some("kubeadm.k8s.io/v1beta4") => 31,
+            Some("kubeadm.k8s.io/v1beta3") => 22,
+            _ => 15,
+        };
         let cluster = |kubeconfig: &Value, field: &str| text(&kubeconfig["clusters"][0]["cluster"][field]);
         let (endpoint, server) = (text(&config["controlPlaneEndpoint"]), cluster(&info, "server"));
         let clients = [
@@ -41,6 +59,11 @@ impl Work<'_> {
             has_own_etcd: config.is_object() && config["etcd"]["external"].is_null(),
             has_shared_endpoint: !endpoint.is_empty(),
             forbids_swap: kubelet["failSwapOn"] != false,
+            releases: minor.map(|minor| oldest..=minor.saturating_add(1)),
+            etcd_folder: config["etcd"]["local"]["dataDir"]
+                .as_str()
+                .unwrap_or("/var/lib/etcd")
+                .to_owned(),
             server,
             ca: String::from_utf8_lossy(&ca).into_owned(),
             clients: resolved(clients.map(|(client, url)| (client.to_owned(), url)).into()).await,

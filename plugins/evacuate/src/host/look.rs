@@ -95,7 +95,7 @@ impl Work<'_> {
             ..Scene::default()
         };
         if !self.options.is_powered_off && self.case(&scene, &[]).check_distribution().is_ok() {
-            scene.machine = Some(self.idle_machine(&self.host(&scene)).await);
+            scene.machine = Some(self.idle_machine(&scene).await);
         }
         let is_twin = |node: &Node| {
             scene
@@ -114,10 +114,11 @@ impl Work<'_> {
     }
 
     /// Each try waits for a few seconds on the machine.
-    pub(super) async fn idle_machine(&self, host: &Host) -> std::result::Result<Machine, HostError> {
+    pub(super) async fn idle_machine(&self, scene: &Scene) -> std::result::Result<Machine, HostError> {
+        let (host, socket) = (&self.host(scene), scene.saved.as_ref().map_or("", Saved::socket));
         let mut line = Waiting::new(&self.ui, host.node());
         loop {
-            match machine::read(host, self.options).await {
+            match machine::read(host, self.options, socket).await {
                 Err(error) if machine::is_busy(&error) && line.began.elapsed() < self.options.limit => {
                     line.show("a step of another run is still at work")
                 }

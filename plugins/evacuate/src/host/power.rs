@@ -36,7 +36,7 @@ impl Work<'_> {
             .filter(|pod| pod.is_ready || !was_ready);
         let record = Reboot {
             boot_id: machine.boot_id.clone(),
-            clock: machine.clock,
+            clock: machine.clock.unwrap_or(i64::MAX),
             awaited: pods.map(|pod| pod.owner).collect(),
             has_member: scene.member(self.options).is_some(),
             since: Timestamp::now(),

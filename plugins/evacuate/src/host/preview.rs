@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use futures::future::try_join_all;
 use upkeep::{
     Error, Exit, Result,
     access::Right,
@@ -79,12 +80,7 @@ impl Work<'_> {
             namespaces.extend(plan.pods().into_iter().filter_map(|pod| pod.namespace));
         }
         self.check_rights(jobs).await?;
-        for job in jobs
-            .iter()
-            .filter(|job| job.next.steps.contains(&Step::Join) && job.scene.is_control_plane(self.options))
-        {
-            self.shared_keys(&job.scene).await?;
-        }
+        try_join_all(jobs.iter().map(|job| self.check_later_steps(job))).await?;
         report::preview(&self.ui, &self.report.borrow());
         if pods > 0 {
             self.ui.paragraph(&format!(
@@ -103,6 +99,25 @@ impl Work<'_> {
         }
         warnings.into_iter().for_each(|text| self.warn(text));
         Ok(namespaces)
+    }
+
+    /// What the steps after the reset need.
+    async fn check_later_steps(&self, job: &Job) -> Result<()> {
+        if job.next.steps.contains(&Step::Reset)
+            && let Some(refusal) = upkeep_cni::act::reset::refusals(self.connection, &self.host(&job.scene))
+                .await?
+                .pop()
+        {
+            return Err(self
+                .case(&job.scene, &[])
+                .refusal("its pod network could not be removed after the reset")
+                .caused_by(refusal.reason)
+                .hint(refusal.hint));
+        }
+        if job.next.steps.contains(&Step::Join) {
+            self.check_join(&job.scene).await?;
+        }
+        Ok(())
     }
 
     async fn check_rights(&self, jobs: &[Job]) -> Result<()> {

@@ -4,6 +4,7 @@ use futures::{StreamExt as _, TryStreamExt as _, stream};
 use upkeep::{
     Error, Result,
     args::DryRun,
+    machine::runtime_of,
     ui::{human_bytes, plural},
 };
 
@@ -39,6 +40,15 @@ impl Work<'_> {
             .try_collect()
             .await?;
         for (scene, images) in scenes.iter().zip(&all) {
+            if scene
+                .read_machine()
+                .is_some_and(|machine| runtime_of(&machine.socket) == Some("docker"))
+            {
+                self.warn(format!(
+                    "node/{} shares its images with other users of Docker; those of all containers stay",
+                    scene.name
+                ));
+            }
             let mut report = self.report.borrow_mut();
             report.add(
                 &self.case(scene, &[]),

@@ -13,7 +13,7 @@ use upkeep::{
 use super::{
     Work,
     decide::join::extra_files,
-    facts::{Node, Saved, Scene, Stage},
+    facts::{ENDPOINT, Node, Saved, Scene, Stage},
 };
 use crate::drive::undo::undone;
 
@@ -59,6 +59,7 @@ impl Work<'_> {
         }
         if let Some(machine) = scene.read_machine() {
             saved.machine_id.clone_from(&machine.id);
+            saved.kubelet_flags.insert(ENDPOINT.to_owned(), machine.cri_socket());
         }
         let saved = Saved {
             version: VERSION,

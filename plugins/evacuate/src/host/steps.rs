@@ -119,7 +119,9 @@ impl Work<'_> {
         } else {
             ""
         };
-        self.act(scene, &["reset", &machine.socket, data], b"").await.map(drop)
+        self.act(scene, &["reset", &machine.cri_socket(), data], b"")
+            .await
+            .map(drop)
     }
 
     async fn clean_network(&self, scene: &Scene) -> Result<()> {

@@ -16,6 +16,7 @@ use crate::{
     catalogue::Catalogue,
     decide::{
         claim::blocks,
+        gates::Refusal,
         removal::{Removal, outcome::Reason},
         reset,
         target::Mode,
@@ -27,11 +28,36 @@ use crate::{
 const READING: Duration = Duration::from_secs(60);
 
 pub(super) const READ_IPVS: &str = concat!(
-    upkeep::prelude!(),
-    include_str!("../gather/node/common.sh"),
     "ipvsadm -S -n && sets=$(ipset list -n) || exit\n",
     "for set in $sets; do case $set in KUBE-*NODE-PORT-*) ipset save \"$set\" || exit ;; esac; done"
 );
+
+/// Why [`clean`] would refuse after a reset, which ends all pods.
+///
+/// # Errors
+/// The machine cannot be read.
+pub async fn refusals(connection: &Connection, host: &Host) -> Result<Vec<Refusal>> {
+    let usual = Catalogue::built_in()?;
+    let patterns: Vec<String> = usual.files();
+    let (cluster, (machine, _)) = tokio::join!(
+        gather::cluster::read(connection, &usual),
+        gather::node::read_with_output(host, &patterns, READING)
+    );
+    let mut local: Local = machine.local?;
+    local.processes.retain(|process| !process.is_in_pod);
+    local.unread.retain(|what, _| !what.starts_with("crictl"));
+    (local.runtime.version, local.runtime.sandboxes) = ("without pods".to_owned(), Vec::new());
+    let catalogue = reset::catalogue(&usual, &local);
+    let target = reset::target(&catalogue).ok_or_else(|| Error::failed("the catalogue lacks kube-proxy"))?;
+    let plan = Removal {
+        catalogue: &catalogue,
+        cluster: &cluster,
+        target: &target,
+        mode: Mode::Reset,
+    }
+    .on(host.node(), &local);
+    Ok(if plan.is_empty() { Vec::new() } else { plan.refusals })
+}
 
 /// Returns what could not be read or judged, and may still be there.
 ///
@@ -113,7 +139,7 @@ async fn delete_ipvs(host: &Host, local: &Local) -> Result<()> {
     if local.links.iter().all(|link| link.name != reset::IPVS_LINK) {
         return Ok(());
     }
-    let saved = host.succeed(Script::new(READ_IPVS), b"", READING).await?;
+    let saved = host.succeed(Script::on_node(READ_IPVS), b"", READING).await?;
     let batch = reset::ipvs(local, &String::from_utf8_lossy(&saved));
     node::apply(host, batch.as_slice(), STEP)
         .await?

@@ -64,7 +64,8 @@ pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
         ));
     }
     found.extend(parts.into_iter().map(|((what, why), nodes)| Unread {
-        level: match why.ends_with("is not installed") {
+        // A node is asked for legacy tables only if it has some.
+        level: match why.ends_with("is not installed") && !what.contains("tables-legacy") {
             true => Level::Info,
             false => Level::Warn,
         },

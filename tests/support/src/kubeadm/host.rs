@@ -9,12 +9,14 @@ use crate::wait::{DEFAULT_TIMEOUT, wait_for};
 pub struct Host<'a> {
     cluster: &'a Kubeadm,
     name: String,
-    number: usize,
 }
 
 impl<'a> Host<'a> {
-    pub(super) fn new(cluster: &'a Kubeadm, name: String, number: usize) -> Self {
-        Self { cluster, name, number }
+    pub(super) fn new(cluster: &'a Kubeadm, name: &str) -> Self {
+        Self {
+            cluster,
+            name: name.to_owned(),
+        }
     }
 
     /// The name of the host and of its node: `cp1`.
@@ -24,7 +26,7 @@ impl<'a> Host<'a> {
 
     /// The address in the network of the hosts.
     pub fn address(&self) -> String {
-        format!("10.77.0.{}", self.number)
+        format!("10.77.0.{}", self.name.replace("cp", "1").replace('w', "2"))
     }
 
     /// Runs a command on the host as root.
@@ -34,12 +36,13 @@ impl<'a> Host<'a> {
 
     /// The same as a `Command`, for example to write to its stdin.
     pub fn command(&self, command: &[&str]) -> Command {
-        let mut exec = self.cluster.script("exec", &self.name);
+        let mut exec = self.cluster.script("host.sh", &["exec", &self.name]);
         exec.args(command);
         exec
     }
 
     /// Runs a command on the host, and returns its stdout.
+    #[track_caller]
     pub fn read(&self, command: &[&str]) -> String {
         let output = self.exec(command);
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
@@ -95,7 +98,7 @@ impl<'a> Host<'a> {
 
     fn act(&self, action: &str) {
         // `output()` would wait, because the started processes keep the pipe open.
-        let status = self.cluster.script(action, &self.name).status();
+        let status = self.cluster.script("host.sh", &[action, &self.name]).status();
         assert!(
             status.is_ok_and(|status| status.success()),
             "failed to power {} {action}",

@@ -1,12 +1,10 @@
-//! A cluster created by the real kubeadm: three stacked control planes and an optional worker, with systemd, containerd
-//! and kubelets.
+//! A cluster created by the real kubeadm, with systemd, a container runtime and kubelets.
 //!
 //! The hosts are namespaces of this machine; `tests/testbed/kubeadm` creates them. One more namespace is around them,
 //! for the operator. The hosts can be reached only from its network, and all processes end with it. It ends with the
 //! program that started it, even if that is killed.
 
 mod host;
-mod networks;
 mod operator;
 mod users;
 
@@ -26,15 +24,11 @@ const TOOLS: [&str; 5] = ["ip", "nsenter", "unshare", "setpriv", "pgrep"];
 
 /// A running cluster. Dropping it stops its processes, and deletes its folder unless a test fails.
 pub struct Kubeadm {
-    /// The cluster ends when its stdin closes.
-    bed: Child,
+    /// The cluster ends when its stdin closes. Nothing if another program has started it.
+    bed: Option<(Child, Marked)>,
     /// The first process of the outer namespaces.
     seat: u32,
     dir: PathBuf,
-    /// Environment variables for the scripts on the hosts.
-    names: [(&'static str, String); 3],
-    worker: bool,
-    _marked: Marked,
 }
 
 impl Kubeadm {
@@ -47,10 +41,9 @@ impl Kubeadm {
         if let Some(tool) = TOOLS.into_iter().find(|tool| on_path(tool).is_none()) {
             return Err(format!("{tool} is not installed"));
         }
-        match image() {
-            image if image.is_dir() => Ok(()),
-            image => Err(format!("{} is missing: run 'make test-kubeadm'", image.display())),
-        }
+        binaries::find("host-new")
+            .map(drop)
+            .map_err(|_| "run 'tests/testbed/build.sh new' first".to_owned())
     }
 
     /// The same for tests: prints the reason, and the test returns.
@@ -62,55 +55,52 @@ impl Kubeadm {
         available.is_ok()
     }
 
-    /// Starts three control planes: `cp1`, `cp2`, `cp3`. Returns when all nodes and pods are Ready.
-    pub fn up() -> Self {
-        Self::start(None, "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
-    }
-
-    /// The same with a worker, `w1`.
-    pub fn with_worker() -> Self {
-        Self::start(Some("worker"), "").unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"))
-    }
-
-    /// Three control planes with the server and the tools of etcd 3.5.
-    pub fn with_etcd_3_5() -> Self {
-        let image = binaries::find("etcd-3.5.tar").unwrap_or_else(|e| panic!("{e:#}"));
-        let cluster = Self::start(None, &image.to_string_lossy())
-            .unwrap_or_else(|e| panic!("failed to start a kubeadm cluster: {e:#}"));
-        assert!(
-            cluster
-                .host(3)
-                .read(&["sh", "-c", "/proc/$(pgrep -x etcd)/exe --version"])
-                .contains("Version: 3.5.")
-        );
-        cluster
-    }
-
-    fn start(shape: Option<&str>, old_etcd: &str) -> Result<Self> {
+    /// The arguments are those of `bed.sh run`. Returns when all nodes and pods are Ready.
+    pub fn start(age: &str, shape: &str) -> Result<Self> {
         let mut command = Command::new(scripts().join("bed.sh"));
-        command.env("OLD_ETCD", old_etcd).arg("run").args(shape);
+        command.args(["run", age, shape]);
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut bed = spawn(command).context("failed to start bed.sh")?;
         let mut line = String::new();
         BufReader::new(bed.stdout.take().context("its output")?).read_line(&mut line)?;
         let words: Vec<&str> = line.split_whitespace().collect();
-        let ["ready", seat, dir, cgroup, image] = words[..] else {
+        let ["ready", seat, dir] = words[..] else {
             let _ = bed.wait();
             bail!("kubeadm did not create the cluster; see the output above");
         };
-        let dir = PathBuf::from(dir);
         Ok(Self {
-            bed,
+            bed: Some((bed, marked_on_panic(Path::new(dir)))),
             seat: seat.parse()?,
-            names: [
-                ("BED", dir.display().to_string()),
-                ("CGROUP", cgroup.to_owned()),
-                ("IMAGE", image.to_owned()),
-            ],
-            worker: shape.is_some(),
-            _marked: marked_on_panic(&dir),
-            dir,
+            dir: dir.into(),
         })
+    }
+
+    /// A cluster that already runs, by what `bed.sh` has printed.
+    pub fn attach(seat: u32, dir: PathBuf) -> Result<Self> {
+        // With another process, commands would run in the network of this machine.
+        let line = std::fs::read(format!("/proc/{seat}/cmdline")).unwrap_or_default();
+        anyhow::ensure!(
+            line.ends_with(b"bed.sh\0inside\0") && dir.join("inside").exists(),
+            "that cluster does not run"
+        );
+        Ok(Self { bed: None, seat, dir })
+    }
+
+    /// The first process of the outer namespaces.
+    pub fn seat(&self) -> u32 {
+        self.seat
+    }
+
+    /// A variable of `bed.sh`: `CLUSTER`, `SHAPE`, `HOSTS`, `IMAGE`.
+    pub fn setting(&self, name: &str) -> String {
+        let text = std::fs::read_to_string(self.dir.join("settings")).unwrap();
+        text.split_once(&format!(" {name}=\""))
+            .unwrap()
+            .1
+            .split('"')
+            .next()
+            .unwrap()
+            .to_owned()
     }
 
     /// The kubeconfig of the administrator. Its address leads to an API server that is ready. If there is none, it
@@ -119,15 +109,9 @@ impl Kubeadm {
         self.dir.join("admin.kubeconfig")
     }
 
-    /// The same for the API server of one control plane, 1 to 3.
-    pub fn kubeconfig_of(&self, number: usize) -> PathBuf {
-        assert!((1..=3).contains(&number), "there is no cp{number}");
-        self.dir.join(format!("admin-cp{number}.kubeconfig"))
-    }
-
-    /// The ssh key for root on all hosts.
+    /// The ssh key for the user `ops` on all hosts, who has sudo.
     pub fn ssh_key(&self) -> PathBuf {
-        image().join("ssh-key")
+        Path::new(&self.setting("IMAGE")).join("ssh-key")
     }
 
     /// The folder of the cluster: kubeconfigs, and the logs of the hosts.
@@ -135,16 +119,9 @@ impl Kubeadm {
         &self.dir
     }
 
-    /// Control plane `number`, 1 to 3.
-    pub fn host(&self, number: usize) -> Host<'_> {
-        assert!((1..=3).contains(&number), "there is no cp{number}");
-        Host::new(self, format!("cp{number}"), 10 + number)
-    }
-
-    /// The worker of [`Kubeadm::with_worker`].
-    pub fn worker(&self) -> Host<'_> {
-        assert!(self.worker, "started without a worker");
-        Host::new(self, "w1".to_owned(), 21)
+    /// `cp1`, `w1`.
+    pub fn host(&self, name: &str) -> Host<'_> {
+        Host::new(self, name)
     }
 
     /// A program on this machine, but in the network of the hosts. It ends with the thread that starts it.
@@ -165,33 +142,29 @@ impl Kubeadm {
 
     /// The same as a `Command`.
     pub fn kubectl_command(&self, args: &[&str]) -> Command {
-        let kubectl = binaries::find("kubectl").unwrap_or_else(|e| panic!("{e:#}"));
-        let mut command = self.command(kubectl);
+        let mut command = self.command(self.setting("IMAGE") + "/root/usr/bin/kubectl");
         command.arg("--kubeconfig").arg(self.kubeconfig()).args(args);
         command
     }
 
-    /// Runs `host.sh` inside the outer namespaces.
-    fn script(&self, action: &str, host: &str) -> Command {
+    /// Runs a script inside the outer namespaces. The path begins in the folder of `bed.sh`.
+    pub fn script(&self, path: &str, args: &[&str]) -> Command {
         let mut command = Command::new("nsenter");
         command.args(["--target", &self.seat.to_string(), "--mount", "--net", "--pid", "--"]);
-        command.arg(scripts().join("host.sh")).args([action, host]);
-        command.envs(self.names.iter().map(|(name, value)| (name, value)));
+        command.arg(scripts().join(path)).args(args).env("BED", &self.dir);
         command
     }
 }
 
 impl Drop for Kubeadm {
     fn drop(&mut self) {
-        drop(self.bed.stdin.take());
-        let _ = self.bed.wait();
+        if let Some((bed, _)) = &mut self.bed {
+            drop(bed.stdin.take());
+            let _ = bed.wait();
+        }
     }
 }
 
 fn scripts() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../testbed/kubeadm")
-}
-
-fn image() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/testbed/kubeadm-host")
 }

@@ -6,10 +6,11 @@ use super::Kubeadm;
 use crate::{DEFAULT_TIMEOUT, wait_for};
 
 impl Kubeadm {
-    /// The flags with which a plugin logs in as root.
+    /// The flags with which a plugin becomes root on the hosts.
     pub fn ssh_flags(&self) -> Vec<String> {
         vec![
-            "--ssh-user=root".to_owned(),
+            "--ssh-user=ops".to_owned(),
+            "--sudo".to_owned(),
             format!("--ssh-identity={}", self.ssh_key().display()),
             "--ssh-option=StrictHostKeyChecking=accept-new".to_owned(),
             format!("--ssh-option=UserKnownHostsFile={}/known_hosts", self.dir().display()),
@@ -27,13 +28,13 @@ impl Kubeadm {
 
     /// Starts four pods of `web`, which tolerate the control plane. Their budget keeps three.
     pub fn run_web(&self) {
-        let image = self.host(1).read(&[
+        let image = self.host("cp1").read(&[
             "sh",
             "-c",
-            "grep sandbox /etc/containerd/config.toml | cut -d '\"' -f 2",
+            "kubeadm config images list --config /root/kubeadm.yaml | grep /pause:",
         ]);
         let (metadata, labels) = (json!({"name": "web", "namespace": "default"}), json!({"app": "web"}));
-        let pod = json!({"tolerations": [{"key": "node-role.kubernetes.io/control-plane"}],
+        let pod = json!({"tolerations": [{"key": "node-role.kubernetes.io/control-plane"}, {"key": "node-role.kubernetes.io/master"}],
             "containers": [{"name": "app", "image": image.trim()}]});
         let spec = json!({"replicas": 4, "selector": {"matchLabels": labels},
             "template": {"metadata": {"labels": labels}, "spec": pod}});

@@ -4,32 +4,10 @@ use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::Stdio;
 
-use serde_json::{Value, json};
-
 use super::Kubeadm;
-use crate::users::{Rule, published_role};
-use crate::wait::{DEFAULT_TIMEOUT, wait_for};
+use crate::users::published_role;
 
 impl Kubeadm {
-    /// Creates a user with only these permissions. Returns the kubeconfig when the authorizer knows them.
-    pub fn user_kubeconfig(&self, user: &str, rules: &[Rule]) -> PathBuf {
-        for (index, rule) in rules.iter().enumerate() {
-            for object in rule.granted_to(&format!("{user}-{index}"), json!({"kind": "User", "name": user})) {
-                self.apply(&object.to_string());
-            }
-        }
-        let path = self.certified(user);
-        if let Some(last) = rules.last() {
-            let review = last.review(user);
-            wait_for(format!("the rights of {user}"), DEFAULT_TIMEOUT, || {
-                let answer = self.input(&["create", "-o", "json", "-f", "-"], &review.to_string());
-                let answer: Value = serde_json::from_str(&answer).ok()?;
-                (answer["status"]["allowed"] == true).then_some(())
-            });
-        }
-        path
-    }
-
     /// Creates a user with these roles of `docs/rbac`, unchanged: `evacuate-look`. Returns the kubeconfig; the
     /// authorizer knows the roles shortly after.
     pub fn user_with_roles(&self, user: &str, roles: &[&str]) -> PathBuf {
@@ -47,7 +25,7 @@ impl Kubeadm {
     }
 
     fn certified(&self, user: &str) -> PathBuf {
-        let text = self.host(1).read(&[
+        let text = self.host("cp1").read(&[
             "kubeadm",
             "kubeconfig",
             "user",

@@ -17,6 +17,7 @@ spec:
   template:
     metadata: {labels: {k8s-app: kube-dns}}
     spec:
+      tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: node-role.kubernetes.io/master}]
       containers:
         - name: coredns
           image: localhost/coredns:1

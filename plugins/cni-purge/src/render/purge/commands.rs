@@ -16,7 +16,12 @@ pub fn show(ui: &Ui, preview: &Preview) {
         }
         ui.data(&styles.bold(&format!("# node {}", escape(&plan.node))));
         for batch in plan.batches() {
-            let command = command(batch.tool);
+            let command = match batch.tool {
+                Tool::Load if batch.input.starts_with(b"restart ") => {
+                    "systemctl, so that Docker forgets the deleted configuration"
+                }
+                tool => command(tool),
+            };
             ui.data(&styles.accent(&format!("# {command}")));
             ui.data(input(&batch.input).trim_end_matches('\n'));
             if !batch.undo.is_empty() {

@@ -159,7 +159,7 @@ pub fn probes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ""
         };
         let hint = format!("{first}change the path of the probe to {path}{file}, on one node at a time");
-        findings.push(Finding::new("F3", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::new("F3", Level::Info, evidence).hint(hint));
     }
 }
 

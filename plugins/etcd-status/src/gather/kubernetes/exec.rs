@@ -9,12 +9,12 @@ use serde::Deserialize;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 use upkeep_etcd::{Id, Member, Members, StoredMember, client::Fault};
 
-use crate::facts::{Facts, Kubernetes, Pod, Sample};
+use crate::facts::{AccessError, Facts, Kubernetes, Pod, Sample};
 
 /// The maximum size of the output, in bytes.
 const MAX_OUTPUT: u64 = 32 << 20;
 
-/// Adds the member list from one healthy pod if names are missing, or `always`. An error is ignored: RBAC may deny `pods/exec`.
+/// Adds the member list from one healthy pod if names are missing, or `always`. Only then it reports an error: RBAC may deny `pods/exec`.
 pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Facts, left: Duration, always: bool) {
     let answered = facts.samples.iter().filter_map(Sample::id).collect::<BTreeSet<Id>>();
     let has_list = |sample: &Sample| sample.local_list().is_some();
@@ -40,19 +40,31 @@ pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Fact
         .metrics()
         .and_then(|metrics| metrics.version)
         .is_some_and(|version| version.minor() >= (3, 6));
-    if let Ok(Some(list)) = tokio::time::timeout(left, list(pods, pod, has_consistency)).await {
-        sample.local_list = Some(Ok(list));
-    }
+    let fault: Fault = match tokio::time::timeout(left, list(pods, pod, has_consistency, left)).await {
+        Ok(Ok(list)) => return sample.local_list = Some(Ok(list)),
+        Ok(Err(fault)) => fault,
+        Err(_) => Fault::Timeout,
+    };
+    let hint: &str = match fault {
+        Fault::Forbidden(_) => {
+            "operations need the permission to create pods/exec in kube-system (Role etcd-status-exec), or --ssh --sudo, or --cacert, --cert and --key"
+        }
+        _ => "raise --timeout, or re-run with --ssh --sudo",
+    };
+    facts.access_errors.extend(always.then(|| AccessError {
+        reason: format!("cannot run etcdctl in pod {}: {fault}", pod.name),
+        hint: hint.to_owned(),
+    }));
 }
 
-async fn list(pods: &Api<KubePod>, pod: &Pod, has_consistency: bool) -> Option<Members> {
+async fn list(pods: &Api<KubePod>, pod: &Pod, has_consistency: bool, limit: Duration) -> Result<Members, Fault> {
     let mut arguments = ["--write-out=json", "member", "list"].map(str::to_owned).to_vec();
     if has_consistency {
         // The local list, which needs no quorum.
         arguments.push("--consistency=s".to_owned());
     }
-    let output = etcdctl(pods, pod, arguments, Duration::from_secs(2)).await.ok()?;
-    read(&String::from_utf8_lossy(&output))
+    let output = etcdctl(pods, pod, arguments, limit.max(Duration::from_secs(2))).await?;
+    read(&String::from_utf8_lossy(&output)).ok_or_else(|| Fault::Other("it prints no member list".to_owned()))
 }
 
 /// Runs etcdctl against the member of the pod, and returns its stdout.
@@ -84,7 +96,10 @@ pub async fn etcdctl(
         .stdout(true)
         .max_stdout_buf_size(64 << 10);
     let process = pods.exec(&pod.name, command, &params).await;
-    let mut process = process.map_err(|error| Fault::Other(upkeep::error::describe(&error)))?;
+    let mut process = process.map_err(|error| match upkeep::error::status(&error).map(|status| status.code) {
+        Some(403) => Fault::Forbidden(upkeep::error::describe(&error)),
+        _ => Fault::Other(upkeep::error::describe(&error)),
+    })?;
     let status = process.take_status().ok_or(Fault::Closed)?;
     let (stdout, stderr) = futures::try_join!(output(process.stdout()), output(process.stderr()))?;
     let status = status.await.ok_or(Fault::Closed)?;

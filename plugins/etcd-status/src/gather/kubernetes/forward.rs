@@ -57,7 +57,8 @@ impl Forwarded {
 
 /// The error of the kubelet or the container runtime.
 fn to_io_error(text: &str) -> Error {
-    if text.contains("connection refused") {
+    // With Docker, the text is that of socat.
+    if text.to_ascii_lowercase().contains("connection refused") {
         ErrorKind::ConnectionRefused.into()
     } else {
         Error::other(format!("port-forward: {}", text.trim()))

@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, path::Path};
 
 use k8s_openapi::api::core::v1::{HostPathVolumeSource, VolumeMount};
 use serde::Deserialize;
+use upkeep::machine::Machine;
 use upkeep::ssh::{Section, sections};
 use upkeep::tls::{Shown, Tls, Trust, identity, roots};
 use upkeep_etcd::client::Handshakes;
@@ -27,8 +28,7 @@ fn parts(output: &[u8]) -> Vec<Section<'_>> {
 /// The output of the script. It has no `Debug`, because it contains a key.
 #[derive(Default)]
 pub struct Raw {
-    user: String,
-    kubelet: String,
+    machine: Machine,
     /// The path of `crictl`, else that of `etcdctl`.
     tool: String,
     /// Seconds since 1970, at the beginning and at the end of the script.
@@ -49,14 +49,16 @@ struct File {
 impl Raw {
     /// Reads the output of the first run.
     pub fn new(output: &[u8]) -> Self {
-        let mut raw = Self::default();
-        for section in parts(output) {
+        let sections = parts(output);
+        let mut raw = Self {
+            machine: Machine::from_sections(&sections),
+            ..Self::default()
+        };
+        for section in sections {
             let text = String::from_utf8_lossy(section.content);
             match section.kind.as_str() {
-                "user" => raw.user = text.into_owned(),
-                "kubelet" => raw.kubelet = text.into_owned(),
                 "k3s" => raw.has_k3s = true,
-                "tool" => raw.tool = text.into_owned(),
+                "client" => raw.tool = text.into_owned(),
                 "clock" => raw.clocks.extend(text.parse::<i64>()),
                 // A process that has just ended has no command line.
                 "process" if !text.is_empty() => {
@@ -168,7 +170,7 @@ impl Raw {
             _ => None,
         };
         Local {
-            is_root: self.user == "0",
+            is_root: self.machine.is_root,
             is_running: is_embedded || !self.processes.is_empty(),
             restore: self
                 .files
@@ -179,7 +181,13 @@ impl Raw {
             folders: self.folders.clone(),
             certificates: certificates.map(|(path, all)| (path.clone(), all)).collect(),
             log: self.log(),
-            kubelet: self.kubelet.clone(),
+            kubelet: self
+                .machine
+                .units
+                .iter()
+                .find(|unit| unit.name == "kubelet")
+                .map(|unit| unit.state.clone())
+                .unwrap_or_default(),
             has_only_etcdctl: self.tool.ends_with("/etcdctl"),
             clock,
         }
@@ -208,17 +216,29 @@ impl Raw {
         let mut follows_part = false;
         let mut lines: Vec<String> = Vec::new();
         for (number, line) in text.lines().enumerate() {
-            let mut words = line.splitn(4, ' ').skip(2);
-            // The runtime splits long lines: all parts but the last have the mark P. Parts are left out, because they can
+            let (message, is_part) = log_line(line);
+            // The runtime splits long lines. Parts are left out, because they can
             // begin inside the name of an object, which a tenant chooses.
-            let is_part = words.next() == Some("P") || (is_cut && number == 0);
+            let is_part = is_part || (is_cut && number == 0);
             if !is_part && !follows_part {
-                lines.extend(words.next().map(str::to_owned));
+                lines.extend(message);
             }
             follows_part = is_part;
         }
         lines.split_off(lines.len().saturating_sub(LINES))
     }
+}
+
+/// The message, and whether it continues in the next line. Docker writes JSON; others write `TIME STREAM P|F MESSAGE`.
+fn log_line(line: &str) -> (Option<String>, bool) {
+    if let Ok(entry) = serde_json::from_str::<serde_json::Value>(line)
+        && let Some(text) = entry["log"].as_str()
+    {
+        return (Some(text.trim_end().to_owned()), !text.ends_with('\n'));
+    }
+    let mut words = line.splitn(4, ' ').skip(2);
+    let is_part: bool = words.next() == Some("P");
+    (words.next().map(str::to_owned), is_part)
 }
 
 /// The part of a manifest that matters here.

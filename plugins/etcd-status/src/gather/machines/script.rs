@@ -4,7 +4,7 @@ use upkeep::ssh::Script;
 
 use crate::facts::{INSTALLERS, RESTORE};
 
-/// Prints the user, the clock, the state of the kubelet, where `crictl` is (or else `etcdctl`) and the processes of etcd,
+/// Prints the [machine](upkeep::machine), where `crictl` is (or else `etcdctl`) and the processes of etcd,
 /// then the files and folders that the input names, one pattern in each line. It changes nothing.
 ///
 /// It prints [`sections`](upkeep::ssh::sections()). `printf` is part of `sh`, so a key never becomes the argument of a
@@ -14,49 +14,7 @@ use crate::facts::{INSTALLERS, RESTORE};
 /// network of the node, and belongs to root or to the owner of its data. A link with the name `etcd` can start any program
 /// of root, such as `su`, so the name of the file counts as well. Only root can read the links of such processes. A manifest
 /// counts only if root owns it and its folder. Names with a line break would look like other sections.
-pub const READ: Script = Script::new(TEXT);
-
-const TEXT: &str = concat!(
-    // Before the prelude extends PATH: hints name this tool.
-    "tool=$(command -v crictl || command -v etcdctl)\n",
-    upkeep::prelude!(),
-    r#"section clock '' "$(date +%s)"
-section user '' "$(id -u)"
-section kubelet '' "$(systemctl is-active kubelet 2>/dev/null)"
-section tool '' "$tool"
-net=$(readlink /proc/self/ns/net)
-data=$(stat -c %u /var/lib/rancher/rke2/server/db/etcd 2>/dev/null || stat -c %u /var/lib/etcd 2>/dev/null)
-for comm in /proc/[0-9]*/comm; do
-	name=
-	read -r name <"$comm"
-	if [ "$name" = k3s-server ] && [ "$(stat -c %u "$comm") $(readlink "${comm%/comm}/ns/net")" = "0 $net" ]; then
-        section k3s '' ''
-    elif [ "$name" = etcd ]; then
-		process=${comm%/comm}
-		case "$(stat -c %u "$process") $(readlink "$process/ns/net") $(readlink "$process/exe")" in
-		"0  " | "0 $net "*/etcd* | "$data  " | "$data $net "*/etcd*)
-			section process '' "$(tr '\0' '\n' <"$process/cmdline")"
-			;;
-		esac
-	fi
-done 2>/dev/null
-IFS=
-while read -r pattern; do
-	for path in $pattern; do
-		case $path in
-		*"$newline"*) continue ;;
-		*/etcd.yaml) [ "$(stat -c %u -- "$path" "${path%/*}" 2>/dev/null)" = "0${newline}0" ] || continue ;;
-		esac
-		if [ -d "$path" ]; then
-			section folder "$path" "$(ls -lnA -- "$path" | head -n 2000)"
-			section disk "$path" "$(df -Pk -- "$path")"
-		elif [ -f "$path" ]; then
-			section file "$(stat -c %Y -- "$path") $path" "$(tail -c 32768 -- "$path")"
-		fi
-	done
-done
-section clock '' "$(date +%s)""#
-);
+pub const READ: Script = Script::on_node(include_str!("read.sh"));
 
 /// The script returns the end of each file, up to this number of bytes.
 pub const FILE: usize = 32_768;
@@ -116,7 +74,7 @@ mod tests {
 
     fn run(input: &str) -> Vec<u8> {
         let mut sh = Command::new("sh");
-        let sh = sh.env("LC_ALL", "C").args(["-c", TEXT]);
+        let sh = sh.env("LC_ALL", "C").args(["-c", &READ.text()]);
         let mut sh = sh.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         sh.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
         let output = sh.wait_with_output().unwrap();
@@ -161,11 +119,12 @@ mod tests {
         let output = run(&input);
         let all = sections(&output);
         let kinds: Vec<&str> = all.iter().map(|section| section.kind.as_str()).collect();
-        let kinds: Vec<&str> = kinds.into_iter().filter(|kind| *kind != "process").collect();
-        assert_eq!(
-            kinds,
-            ["clock", "user", "kubelet", "tool", "folder", "disk", "file", "clock"]
-        );
+        let kinds: Vec<&str> = kinds
+            .into_iter()
+            .skip_while(|kind| *kind != "client")
+            .filter(|kind| *kind != "process")
+            .collect();
+        assert_eq!(kinds, ["client", "folder", "disk", "file", "clock"]);
         let file = all.iter().find(|section| section.kind == "file").unwrap();
         assert_eq!(file.content, "kind: Pod\né: 1".as_bytes());
         assert!(file.name.ends_with(&certificate.display().to_string()), "{}", file.name);

@@ -25,7 +25,7 @@ impl Case<'_> {
                 .hint("prune before the drain, or when its pods are back"));
         }
         self.check_distribution()?;
-        self.identified().map(drop)
+        self.check_runtime(self.identified()?)
     }
 
     /// The largest first.
@@ -69,6 +69,8 @@ fn kept(image: &Image, images: &Images, patterns: &[String]) -> Option<&'static 
     };
     // Only a pull gives an image the digest of a registry.
     let is_pulled = |digest: &String| !digest.starts_with("localhost/") && !last_part(digest).starts_with("import-");
+    // A removal takes all names. An image from a mirror can have a tag of a registry that the node does not reach.
+    let has_source = |tag: &String| image.digests.iter().any(|digest| repository(digest) == repository(tag));
     let reasons = [
         (
             "pause",
@@ -77,7 +79,10 @@ fn kept(image: &Image, images: &Images, patterns: &[String]) -> Option<&'static 
         ("keep-image", patterns.iter().any(matches)),
         ("pinned", image.is_pinned),
         ("in-use", is_in(&images.used)),
-        ("imported", !image.digests.iter().any(is_pulled)),
+        (
+            "imported",
+            !image.digests.iter().any(is_pulled) || !image.tags.iter().all(has_source),
+        ),
     ];
     reasons
         .into_iter()

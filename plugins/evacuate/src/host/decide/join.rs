@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use upkeep::{Result, ui::rerun};
 
-use super::{Case, Next, Skip, Step, chosen, skipped};
+use super::{CHOOSE_RUNTIME, Case, Next, Skip, Step, chosen, skipped};
 use crate::{
     facts::Ready,
     host::facts::{Machine, Saved, Stage},
@@ -114,7 +114,28 @@ impl Case<'_> {
                 .refusal("the ConfigMap kube-public/cluster-info lacks the server or the CA")
                 .hint("create it with the phase bootstrap-token of kubeadm init"));
         }
-        if machine.is_swapping && !machine.allows_swap && self.kubeadm.forbids_swap {
+        if let (Some(minor), Some(releases)) = (machine.kubeadm, &self.kubeadm.releases)
+            && !releases.contains(&minor)
+        {
+            return Err(self
+                .refusal(format!("its kubeadm 1.{minor} cannot join this cluster"))
+                .hint(format!("install kubeadm 1.{} there", releases.end() - 1)));
+        }
+        if machine.is_socket_guessed && scene.node.is_none() {
+            next.warnings.push(format!(
+                "nothing shows which runtime it has used, so it joins with {}; {CHOOSE_RUNTIME}",
+                machine.socket
+            ));
+        }
+        let saved_swap = scene
+            .saved
+            .as_ref()
+            .and_then(|saved| saved.kubelet_flags.get("fail-swap-on"));
+        if machine.is_swapping
+            && saved_swap.is_none_or(|value| value != "false")
+            && !machine.allows_swap
+            && self.kubeadm.forbids_swap
+        {
             self.check(
                 next,
                 "Swap",
@@ -154,6 +175,27 @@ impl Case<'_> {
         Ok(())
     }
 
+    /// `errors` are those of kubeadm, as `NAME]: TEXT`. The reset frees ports and files.
+    pub fn check_preflight(&self, errors: &str) -> Result<()> {
+        let lasts = |name: &str| {
+            !["Port-", "FileAvailable-", "DirAvailable-"]
+                .iter()
+                .any(|start| name.starts_with(start))
+        };
+        errors
+            .lines()
+            .filter_map(|line| line.split_once("]: "))
+            .filter(|(name, _)| lasts(name))
+            .try_for_each(|(name, text)| {
+                self.check(
+                    &mut Next::default(),
+                    name,
+                    format!("kubeadm join would fail: {text}"),
+                    "fix that on the node",
+                )
+            })
+    }
+
     /// The file `discovery` is beside it.
     pub fn join_configuration(&self, machine: &Machine, saved: &Saved, token: &str) -> Value {
         let minor = machine.kubeadm.unwrap_or_default();
@@ -171,18 +213,14 @@ impl Case<'_> {
             _ => (2, json!(flags)),
         };
         // These folders can have restored files, or lost+found.
-        let mut ignored = vec!["DirAvailable--etc-kubernetes-manifests", "DirAvailable--var-lib-etcd"];
+        let etcd: String = format!("DirAvailable-{}", self.kubeadm.etcd_folder.replace('/', "-"));
+        let mut ignored = vec!["DirAvailable--etc-kubernetes-manifests", &etcd];
         ignored.extend(self.options.ignored.iter().map(String::as_str));
         if ignored.contains(&"all") {
             ignored = vec!["all"];
         }
-        // Old releases recognise Docker by exactly this text.
-        let socket = if machine.socket.ends_with("dockershim.sock") {
-            "/var/run/dockershim.sock".to_owned()
-        } else {
-            format!("unix://{}", machine.socket)
-        };
-        let mut node = json!({"name": self.scene.name, "criSocket": socket, "kubeletExtraArgs": flags, "ignorePreflightErrors": ignored});
+
+        let mut node = json!({"name": self.scene.name, "criSocket": machine.cri_socket(), "kubeletExtraArgs": flags, "ignorePreflightErrors": ignored});
         if minor >= 22 {
             // kubeadm would also pull images that the node never runs. The kubelet pulls those that it lacks.
             node["imagePullPolicy"] = json!("Never");

@@ -15,11 +15,14 @@ mod tests;
 
 use upkeep::{
     Error, Result,
+    machine::runtime_conflict,
     ui::{command, rerun},
 };
 
 use super::facts::{Kubeadm, Machine, Scene};
 use crate::{facts::Ready, rules::host::HostOptions};
+
+const CHOOSE_RUNTIME: &str = "to choose the runtime, set runtime-endpoint in /etc/crictl.yaml there";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -128,7 +131,7 @@ impl Case<'_> {
         Ok(())
     }
 
-    fn refusal(&self, why: impl std::fmt::Display) -> Error {
+    pub fn refusal(&self, why: impl std::fmt::Display) -> Error {
         Error::refused(format!(
             "refused --{} for node/{}: {why}",
             self.options.operation.name(),
@@ -156,13 +159,35 @@ impl Case<'_> {
         command(program, words.iter().copied().chain(flags.iter().map(String::as_str)))
     }
 
+    fn check_runtime(&self, machine: &Machine) -> Result<()> {
+        let Some(why) = self
+            .scene
+            .node
+            .as_ref()
+            .and_then(|node| runtime_conflict(&node.runtime, &machine.socket))
+        else {
+            return Ok(());
+        };
+        Err(self.refusal(why).hint(if machine.is_socket_guessed {
+            CHOOSE_RUNTIME
+        } else {
+            "correct the settings of its kubelet, and start it"
+        }))
+    }
+
     /// The machine, if this program can stop its services.
     fn managed_machine(&self) -> Result<&Machine> {
         let machine = self.identified()?;
-        if machine.is_local && self.options.operation.cuts_power() {
-            return Err(self
-                .refusal("this command runs on its machine")
-                .hint("run it on another machine"));
+        if machine.is_local {
+            let other = self
+                .scene
+                .others
+                .iter()
+                .find(|node| node.is_control_plane && node.ready == Ready::True);
+            let example: String = other.map(|node| format!(", such as {}", node.name)).unwrap_or_default();
+            return Err(self.refusal("this command runs on its machine").hint(format!(
+                "run it on another machine with a kubeconfig and SSH access to this one{example}"
+            )));
         }
         match machine.state.is_empty() {
             true => Err(self

@@ -79,12 +79,15 @@ impl Case<'_> {
     }
 
     fn check_return(&self, machine: &Machine, next: &mut Next) -> Result<()> {
-        let kubelet = machine.units.iter().find(|unit| unit.is_kubelet && unit.starts_at_boot);
+        let kubelet = machine
+            .units
+            .iter()
+            .find(|unit| unit.is_kubelet() && unit.starts_at_boot);
         let is_needed = |name: &str| machine.socket.contains(name);
         let disabled = machine
             .units
             .iter()
-            .find(|unit| unit.is_active && !unit.starts_at_boot && (unit.is_kubelet || is_needed(&unit.name)));
+            .find(|unit| unit.is_active() && !unit.starts_at_boot && (unit.is_kubelet() || is_needed(&unit.name)));
         if let Some(name) = disabled
             .map(|unit| unit.name.as_str())
             .or(kubelet.is_none().then_some("kubelet"))

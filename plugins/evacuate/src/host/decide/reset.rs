@@ -4,6 +4,7 @@ use std::path::Path;
 
 use upkeep::{
     Result,
+    machine::DOCKERSHIM,
     ui::{command, list},
 };
 
@@ -32,17 +33,20 @@ impl Case<'_> {
             return Ok(next);
         }
         self.check_machine(machine)?;
+        self.check_runtime(machine)?;
         self.check_volumes(machine)?;
         self.check_cluster(&mut next)?;
         if joins {
             self.check_join(machine, &mut next)?;
         }
-        let has_traces =
-            !machine.files.is_empty() || machine.has_etcd_data || machine.port_user.as_deref() == Some("kubelet");
+        let has_traces = !machine.files.is_empty()
+            || machine.containers > Some(0)
+            || machine.has_etcd_data
+            || machine.port_user.as_deref() == Some("kubelet");
         // kubeadm only warns about its failures.
         if has_traces && self.done.contains(&Step::Reset) {
             return Err(self
-                .refusal("kubeadm reset has left files, data of etcd, or a kubelet")
+                .refusal("kubeadm reset has left files, containers, data of etcd, or a kubelet")
                 .caused_by(list(&machine.files, 5)));
         }
         let (has_node, has_member) = (scene.node.is_some(), scene.member(options).is_some());
@@ -153,6 +157,24 @@ impl Case<'_> {
             .node
             .as_ref()
             .is_some_and(|node| node.ready == Ready::True && node.boot_id == machine.boot_id);
+        if let Some(name) = machine
+            .distribution()
+            .filter(|_| !machine.is_joined() && machine.runs_kubelet())
+        {
+            return Err(self
+                .refusal(format!("its machine runs {name}, not kubeadm"))
+                .hint("use the tools of that distribution"));
+        }
+        if let Some(name) = machine.lookalikes.first() {
+            return Err(self
+                .refusal(format!(
+                    "kubeadm would remove the container {name}, because its name contains k8s_"
+                ))
+                .hint(format!(
+                    "on the node, as root: '{}'",
+                    command("docker rename", [name.as_str(), &name.replace("k8s_", "k8s-")])
+                )));
+        }
         let (why, hint) = if machine.has_etcd_service || (has_etcd && !(has_own_etcd && self.kubeadm.has_own_etcd)) {
             (
                 "it has an etcd that kubeadm does not manage",
@@ -179,10 +201,20 @@ impl Case<'_> {
             ("its machine has no kubeadm", "install kubeadm there")
         } else if machine.socket.is_empty() {
             ("its container runtime does not run", "start it there")
-        } else if !machine.has_cri_client {
+        } else if machine.socket == DOCKERSHIM && machine.containers.is_none() {
             (
-                "its machine has neither crictl nor curl with HTTP/2",
-                "install the package cri-tools there",
+                "Docker does not list its containers",
+                "'docker ps' has to work there first",
+            )
+        } else if machine.socket != DOCKERSHIM && !machine.has_crictl && machine.kubeadm < Some(31) {
+            (
+                "its kubeadm needs a crictl that can talk to its container runtime",
+                "install the package cri-tools there, in the release of the kubelet",
+            )
+        } else if machine.containers.is_none() {
+            (
+                "its container runtime answers neither crictl nor curl with HTTP/2",
+                "install the package cri-tools there; 'crictl ps' has to work",
             )
         } else {
             return Ok(());

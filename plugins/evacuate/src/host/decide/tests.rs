@@ -9,6 +9,7 @@ fn node(name: &str) -> Node {
         machine_id: name.to_owned(),
         addresses: vec![format!("{name}.example")],
         ready: Ready::True,
+        runtime: "containerd://1.6".to_owned(),
         is_control_plane: true,
         ..k8s_openapi::api::core::v1::Node::default().into()
     }
@@ -17,20 +18,17 @@ fn node(name: &str) -> Node {
 /// cp0 of so many control plane nodes.
 fn scene(count: usize) -> Scene {
     let names: Vec<String> = (0..count).map(|number| format!("cp{number}")).collect();
-    let kubelet = Unit {
-        name: "kubelet".to_owned(),
-        is_kubelet: true,
-        is_active: true,
-        starts_at_boot: true,
-    };
+    let mut kubelet = upkeep::machine::Unit::default();
+    (kubelet.name, kubelet.state, kubelet.starts_at_boot) = ("kubelet".to_owned(), "active".to_owned(), true);
+    let mut common = upkeep::machine::Machine::default();
+    (common.is_root, common.id, common.socket, common.units) =
+        (true, "cp0".to_owned(), "/run/containerd.sock".to_owned(), vec![kubelet]);
     let machine = Machine {
-        is_root: true,
-        id: "cp0".to_owned(),
+        common,
         state: "running".to_owned(),
-        units: vec![kubelet],
         kubeadm: Some(26),
-        socket: "/run/cri.sock".to_owned(),
-        has_cri_client: true,
+        has_crictl: true,
+        containers: Some(0),
         ..Machine::default()
     };
     let member = |name: &String| Member {
@@ -60,6 +58,7 @@ fn kubeadm() -> Kubeadm {
         has_own_etcd: true,
         has_shared_endpoint: true,
         forbids_swap: true,
+        etcd_folder: "/data/etcd".to_owned(),
         server: "server".to_owned(),
         ca: "ca".to_owned(),
         ..Kubeadm::default()
@@ -121,8 +120,42 @@ fn a_single_control_plane_node_can_only_reboot() {
 #[test]
 fn unfit_machines_and_clusters_are_refused() {
     type Change = fn(&mut Machine, &mut Kubeadm);
-    let cases: [(Operation, Change, &str); 10] = [
-        (Operation::Reboot, |machine, _| machine.is_root = false, "needs root"),
+    let cases: [(Operation, Change, &str); 16] = [
+        (
+            Operation::Reset,
+            |machine, _| machine.is_local = true,
+            "runs on its machine",
+        ),
+        (
+            Operation::Reset,
+            |machine, _| machine.has_crictl = false,
+            "needs a crictl",
+        ),
+        (
+            Operation::Reset,
+            |machine, _| machine.common.socket = "/run/cri-dockerd.sock".to_owned(),
+            "reports the runtime containerd",
+        ),
+        (
+            Operation::Reset,
+            |machine, _| machine.common.kubeconfig = Some("/var/lib/k0s/kubelet.conf".to_owned()),
+            "runs k0s",
+        ),
+        (
+            Operation::Rejoin,
+            |_, kubeadm| kubeadm.releases = Some(22..=25),
+            "kubeadm 1.26 cannot join",
+        ),
+        (
+            Operation::Rejoin,
+            |_, kubeadm| kubeadm.releases = Some(31..=32),
+            "kubeadm 1.26 cannot join",
+        ),
+        (
+            Operation::Reboot,
+            |machine, _| machine.common.is_root = false,
+            "needs root",
+        ),
         (
             Operation::Reboot,
             |machine, _| machine.is_local = true,
@@ -132,12 +165,12 @@ fn unfit_machines_and_clusters_are_refused() {
         (Operation::Reset, |machine, _| machine.kubeadm = None, "no kubeadm"),
         (
             Operation::Reset,
-            |machine, _| machine.socket.clear(),
+            |machine, _| machine.common.socket.clear(),
             "runtime does not run",
         ),
         (
             Operation::Reset,
-            |machine, _| machine.has_cri_client = false,
+            |machine, _| machine.containers = None,
             "neither crictl",
         ),
         (Operation::Rejoin, |machine, _| machine.is_swapping = true, "swap is on"),
@@ -222,6 +255,10 @@ fn old_releases_of_kubeadm_get_their_own_format() {
         case.join_configuration(&machine, &saved, "token")
     });
     assert_eq!(file["apiVersion"], "kubeadm.k8s.io/v1beta3");
+    assert_eq!(
+        file["nodeRegistration"]["ignorePreflightErrors"][1],
+        "DirAvailable--data-etcd"
+    );
     assert_eq!(file["nodeRegistration"]["kubeletExtraArgs"]["node-ip"], "10.0.0.1");
 }
 

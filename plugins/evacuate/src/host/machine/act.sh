@@ -3,13 +3,6 @@
 
 stage=/etc/kubernetes/kubectl-upkeep.v1.stage
 
-fail() { printf '%s\n' "$1" >&2; exit 1; }
-
-machine_id() { cat /etc/machine-id 2>/dev/null || cat /var/lib/dbus/machine-id; }
-
-# The rest of the function also runs if the connection ends.
-to_the_end() { trap '' HUP INT TERM PIPE; }
-
 # In its own session, and without the lock, which a daemon would keep.
 logged() {
 	setsid "$@" >"$work/log" 2>&1 </dev/null 9>&- && return
@@ -44,6 +37,7 @@ finish() { rm -f $stage; }
 
 # Without that phase, kubeadm leaves etcd and its data alone. Without a kubeconfig, it waits for no API server.
 reset() { # socket, the folder of etcd or nothing
+	find_socket "$1"
 	to_the_end
 	mark changed
 	logged systemctl stop kubelet
@@ -51,8 +45,16 @@ reset() { # socket, the folder of etcd or nothing
 	for path in $(cut -d ' ' -f 2 /proc/self/mounts | grep "^$(readlink -m /var/lib/kubelet)/" | sort -ru); do
 		logged umount "$path"
 	done
-	logged kubeadm reset --force --skip-phases=remove-etcd-member --kubeconfig="$work/none" --cri-socket="unix://$1"
+	logged kubeadm reset --force --skip-phases=remove-etcd-member --kubeconfig="$work/none" --cri-socket="$1"
+	# kubeadm only warns about its failures.
+	left=$(pod_containers) && [ -z "$left" ] || fail "kubeadm reset has left containers: $(grep -i 'fail' "$work/log" | tail -c 500)"
 	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
+}
+
+# Prints what the checks of a join object to. With an empty kubeconfig for discovery, kubeadm ends after them.
+preflight() { # the configuration
+	cd "$work" && printf '%s\n' "$1" >config && : >discovery || exit
+	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | sed -n 's/^[[:space:]]*\[ERROR //p'
 }
 
 # The token is only in memory and in files below /run, never in the arguments of a program.
@@ -68,35 +70,33 @@ join() { # the configuration, the kubeconfig for discovery
 # The next reading shows what is left.
 remove_images() { # IDs
 	find_socket
-	service=Image
 	for id; do
-		if command -v crictl >/dev/null; then
-			crictl --timeout 120s -i "unix://$socket" rmi "$id"
+		if has_crictl; then
+			crictl --timeout 120s rmi "$id"
 		else
-			cri RemoveImage "$(printf '\\%03o\\n\\%03o\\n\\%03o' $((${#id} + 4)) $((${#id} + 2)) ${#id})%s" "$id"
+			cri RemoveImage "${id#sha256:}"
 		fi 2>&1 >/dev/null | tail -n 1
 	done
 }
 
-read -r count
-read -r wanted
-set --
-while [ $# -lt $((count - 1)) ]; do
-	IFS= read -r word
-	set -- "$@" "$word"
-done
-# A function of a killed run can still be at work.
-if [ -w /run ] && [ "$1" != api_server ]; then
-	exec 9>/run/kubectl-upkeep-host.lock
-	chmod 600 /run/kubectl-upkeep-host.lock
-	flock -w 5 9 || fail 'a step of another run is still at work'
-fi
-case $1 in
-identity | state | images | api_server) ;;
-*)
-	[ "$(machine_id)" = "$wanted" ] || fail 'its address now leads to another machine'
-	work=$(mktemp -d /run/kubectl-upkeep-host.XXXXXX) || exit
-	trap 'rm -rf "$work"' EXIT
-	;;
-esac
-"$@"
+main() {
+	wanted=$1
+	shift
+	# A function of a killed run can still be at work.
+	if [ -w /run ] && [ "$1" != api_server ]; then
+		exec 9>/run/kubectl-upkeep-host.lock
+		chmod 600 /run/kubectl-upkeep-host.lock
+		flock -w 5 9 || fail 'a step of another run is still at work'
+	fi
+	case $1 in
+	identity | state | images | api_server) ;;
+	*)
+		[ "$(machine_id)" = "$wanted" ] || fail 'its address now leads to another machine'
+		work=$(mktemp -d /run/kubectl-upkeep-host.XXXXXX) || exit
+		trap 'rm -rf "$work"' EXIT
+		;;
+	esac
+	"$@"
+}
+
+with_words main

@@ -65,7 +65,11 @@ pub fn parse(output: &[u8]) -> Result<Images, String> {
     };
     Ok(Images {
         all: images.into_iter().map(image).collect(),
-        used: containers.into_iter().map(|container| container.image_ref).collect(),
+        used: containers
+            .into_iter()
+            .map(|container| container.image_ref)
+            .chain(text(output, "docker").split_whitespace().map(str::to_owned))
+            .collect(),
         pause: text(output, "pause").lines().map(str::to_owned).collect(),
     })
 }

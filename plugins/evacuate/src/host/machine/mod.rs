@@ -13,12 +13,7 @@ use upkeep::{
 use super::facts::{Images, Machine};
 use crate::rules::host::{HostOptions, Operation};
 
-const SCRIPT: Script = Script::new(concat!(
-    upkeep::prelude!(),
-    include_str!("../../../../../shared/cni/src/gather/node/common.sh"),
-    include_str!("read.sh"),
-    include_str!("act.sh")
-));
+const SCRIPT: Script = Script::on_node(concat!(include_str!("read.sh"), include_str!("act.sh")));
 const READING: Duration = Duration::from_secs(60);
 
 /// Runs a function of `act.sh`, if the machine still has this ID.
@@ -26,13 +21,19 @@ pub async fn act(host: &Host, id: &str, words: &[&str], data: &[u8], limit: Dura
     host.call(SCRIPT, &[&[id], words].concat(), data, limit).await
 }
 
-pub async fn read(host: &Host, options: &HostOptions) -> Result<Machine, HostError> {
+/// `socket` is that of the runtime before a reset, or empty.
+pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Machine, HostError> {
     let function = if options.operation == Operation::PruneImages {
         "identity"
     } else {
         "state"
     };
-    let words = [function, options.operation.name(), &options.if_needed.to_string()];
+    let words = [
+        function,
+        options.operation.name(),
+        &options.if_needed.to_string(),
+        socket,
+    ];
     let mut machine = parse::machine(&act(host, "", &words, b"", READING).await?);
     let has = |path: &str, id: &str| std::fs::read_to_string(path).is_ok_and(|own| own.trim() == id);
     machine.is_local = has("/proc/sys/kernel/random/boot_id", &machine.boot_id) && has("/etc/machine-id", &machine.id);

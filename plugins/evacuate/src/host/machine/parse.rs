@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use upkeep::ssh::sections;
 
-use crate::host::facts::{Machine, Mount, Stage, Unit};
+use crate::host::facts::{Machine, Mount, Stage};
 
 /// The content of a section. Empty if it is missing.
 pub fn text(output: &[u8], kind: &str) -> String {
@@ -26,19 +26,15 @@ pub fn machine(output: &[u8]) -> Machine {
         })
     };
     Machine {
-        is_root: text("user") == "0",
-        id: text("id"),
-        boot_id: text("boot"),
+        common: upkeep::machine::Machine::from_sections(&sections(output)),
         is_local: false,
-        clock: text("clock").parse().unwrap_or(i64::MAX),
-        hostname: text("hostname").to_ascii_lowercase(),
         // Tenants can choose the addresses of Services.
         addresses: addresses()
             .filter(|(link, _)| !matches!(*link, "lo" | "kube-ipvs0"))
             .map(|(_, address)| address)
             .collect(),
         state: text("state").replace("offline", ""),
-        units: text("units").split("\n\n").filter_map(unit).collect(),
+
         swap: lines("swap"),
         is_swapping: has("swapping"),
         allows_swap: has("allows-swap"),
@@ -46,8 +42,9 @@ pub fn machine(output: &[u8]) -> Machine {
         kubelet_folder: text("kubelet-folder"),
         needs_reboot: has("needs-reboot").then(|| text("needs-reboot") == "yes"),
         kubeadm: text("kubeadm").split('.').nth(1).and_then(|minor| minor.parse().ok()),
-        socket: text("socket"),
-        has_cri_client: has("cri-client"),
+        has_crictl: has("crictl"),
+        containers: text("containers").parse().ok(),
+        lookalikes: lines("lookalikes"),
         files: lines("files").into_iter().collect(),
         ca: text("ca"),
         kubelet_flags: flags(&text("kubelet-flags")),
@@ -68,27 +65,6 @@ pub fn machine(output: &[u8]) -> Machine {
             _ => Stage::Changed,
         },
     }
-}
-
-fn unit(text: &str) -> Option<Unit> {
-    let get = |key: &str| {
-        text.lines()
-            .find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
-            .unwrap_or_default()
-    };
-    let name = get("Id").strip_suffix(".service")?;
-    let is_kubelet = !matches!(name, "containerd" | "crio" | "docker");
-    // Docker starts its containerd.
-    let is_needed = !is_kubelet
-        && ["WantedBy", "RequiredBy", "BoundBy"]
-            .iter()
-            .any(|key| get(key).contains(".service"));
-    Some(Unit {
-        name: name.to_owned(),
-        is_kubelet,
-        is_active: get("ActiveState") == "active",
-        starts_at_boot: get("UnitFileState") == "enabled" || is_needed,
-    })
 }
 
 fn mount(line: &str) -> Option<Mount> {

@@ -8,12 +8,6 @@ require() {
 	section "$1" '' "$text"
 }
 
-units() {
-	systemctl show -p Id -p ActiveState -p UnitFileState -p WantedBy -p RequiredBy -p BoundBy \
-		kubelet k3s k3s-agent rke2-server rke2-agent k0sworker k0scontroller snap.microk8s.daemon-kubelite.service \
-		containerd crio docker
-}
-
 # Units from /etc/fstab can be older than that file.
 swap_at_boot() {
 	[ "$(systemctl is-enabled swap.target)" != masked ] || return
@@ -26,9 +20,11 @@ swap_at_boot() {
 	done
 }
 
-swap_settings() {
+swap_settings() { # operation
 	{
-		cat /var/lib/kubelet/config.yaml /var/lib/kubelet/*.env /etc/default/kubelet /etc/sysconfig/kubelet
+		# A join replaces it.
+		[ "$1" = rejoin ] || cat /var/lib/kubelet/config.yaml
+		cat /var/lib/kubelet/*.env /etc/default/kubelet /etc/sysconfig/kubelet
 		cat /etc/kubernetes/kubelet-config.yaml
 		systemctl cat kubelet
 	} | sed 's/#.*//' | grep -Eo 'failSwapOn: *false|fail-swap-on=false|swapoff'
@@ -78,25 +74,21 @@ etcd_folder() {
 	grep -B 3 -E '^ {4}name: etcd-data$' /etc/kubernetes/manifests/etcd.yaml | sed -n 's/^ *path: *//p' | tr -d "\"'"
 }
 
-identity() {
-	show user id -u
-	show id machine_id
-	show boot cat /proc/sys/kernel/random/boot_id
-	show hostname cat /proc/sys/kernel/hostname
+# kubeadm reset removes each container of Docker whose name contains k8s_.
+lookalikes() { docker ps -a --filter name=k8s_ --format '{{.Names}} {{.Label "io.kubernetes.docker.type"}}' | sed -n 's/ $//p'; }
+
+identity() { # as state
+	read_machine "$3"
 	require addresses ip -o addr
 }
 
-state() { # operation, whether to ask if it needs a reboot
-	identity
-	find_socket
-	section socket '' "$socket"
-	for tool in find grep sed stat timeout; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
-	require clock date +%s
+state() { # operation, whether to ask if it needs a reboot, the saved socket
+	identity "$@"
+	for tool in date find grep sed stat timeout; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
 	show state systemctl is-system-running
-	show units units
 	show swap swap_at_boot
 	show swapping sed 1d /proc/swaps
-	show allows-swap swap_settings
+	show allows-swap swap_settings "$1"
 	show mounts mounts
 	require kubelet-folder readlink -m /var/lib/kubelet
 	show files kubeadm_files
@@ -105,7 +97,9 @@ state() { # operation, whether to ask if it needs a reboot
 	[ "$2" = false ] || show needs-reboot needs_reboot
 	case $1 in reset | rejoin) ;; *) return 0 ;; esac
 	show kubeadm kubeadm version -o short
-	show cri-client sh -c 'command -v crictl || curl -V | grep HTTP2'
+	[ "$socket" = $dockershim ] || ! has_crictl || section crictl '' works
+	[ "$socket" != $dockershim ] || show lookalikes lookalikes
+	! text=$(pod_containers 2>/dev/null) || section containers '' "$(echo "$text" | grep -c .)"
 	show ca cat /etc/kubernetes/pki/ca.crt
 	show kubelet-flags cat /var/lib/kubelet/kubeadm-flags.env
 	show api-server grep -E '^ *- .?--' /etc/kubernetes/manifests/kube-apiserver.yaml
@@ -119,25 +113,36 @@ api_server() { sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf; }
 
 pause_images() {
 	{
-		crictl info || cri Status '\2\10\1' | tr -c ' -~' '\n'
+		crictl info || cri Status | tr -c ' -~' '\n'
 		containerd config dump
 		cat /etc/crio/crio.conf /etc/crio/crio.conf.d/* /var/lib/rancher/*/agent/etc/containerd/config.toml
-		cat /var/lib/kubelet/*.env
+		echo "$kubelet"
 		systemctl cat cri-docker
 	} | grep -Eo "(sandboxImage|sandbox_image|sandbox =|pause_image|pod-infra-container-image)[\"':= ]+[^\"', ]+" |
 		sed -E "s/.*[\"'= ]//"
+}
+
+# The CRI lists all images of Docker, but only the containers of pods. A build also needs the image that it began with.
+docker_users() {
+	ids=$(docker ps -aq) && echo "$ids" | xargs -r docker container inspect -f '{{.Image}}' &&
+		ids=$(docker images -aq) && echo "$ids" | xargs -r docker image inspect | sed -n 's/^ *"Parent": "\(.*\)",$/\1/p'
 }
 
 images() {
 	find_socket
 	[ "$socket" ] || fail 'found no socket of a container runtime'
 	show pause pause_images
-	if command -v crictl >/dev/null; then
-		images=$(crictl --timeout 30s -i "unix://$socket" images -o json) && containers=$(crictl --timeout 30s ps -a -o json) || exit
+	if is_docker; then
+		# A container can disappear between the two calls.
+		text=$(docker_users) || text=$(docker_users) || fail 'docker has to work on the machine'
+		section docker '' "$text"
+	fi
+	if has_crictl; then
+		images=$(crictl --timeout 30s images -o json) && containers=$(crictl --timeout 30s ps -a -o json) || exit
 	else
-		command -v curl >/dev/null || fail 'it has neither crictl nor curl: install the package cri-tools'
-		images=$(service=Image && cri ListImages '\0' | base64)
-		containers=$(cri ListContainers '\0' | base64)
+		command -v curl >/dev/null || fail 'it has neither a working crictl nor curl: install the package cri-tools'
+		images=$(cri ListImages | base64)
+		containers=$(cri ListContainers | base64)
 	fi
 	section images '' "$images"
 	section containers '' "$containers"

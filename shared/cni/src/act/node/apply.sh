@@ -57,6 +57,7 @@ write() {
 
 load() {
 	IFS= read -r configs
+	case $configs in restart\ *) $limit systemctl try-restart "${configs#* }"; return ;; esac
 	IFS= read -r text
 	if read -r seconds; then sleep "$seconds"; fi
 	find_socket
@@ -66,7 +67,7 @@ load() {
 }
 
 is_loaded() {
-	case $({ $limit crictl info || cri Status '\2\10\1' | tr -d '\0'; } </dev/null 2>/dev/null) in *"$text"*) return ;; esac
+	case $({ $limit crictl info || cri Status | tr -d '\0'; } </dev/null 2>/dev/null) in *"$text"*) return ;; esac
 	# The runtime reads all configurations again when a file in their folder is written or deleted.
 	echo >"$configs/.kubectl-upkeep"
 	rm "$configs/.kubectl-upkeep"
@@ -76,7 +77,7 @@ is_loaded() {
 # Programs in containers have 30 seconds to end. crictl itself would wait only 2 seconds for the runtime.
 sandboxes() {
 	find_socket
-	command -v crictl >/dev/null || { sandboxes_by_curl; return; }
+	has_crictl || { sandboxes_by_curl; return; }
 	export crictl="$limit crictl --timeout 60s"
 	xargs -n 1 -P 16 sh -c '
 		$crictl ps -q --pod "$0" | xargs -r -n 1 -P 16 $crictl stop --timeout 30
@@ -85,14 +86,14 @@ sandboxes() {
 }
 
 sandbox_by_curl() {
-	for id in $(cri ListContainers 'D\nB\32@%s' "$1" | cri_ids); do
+	for id in $(cri ContainersOfSandbox "$1" | cri_ids); do
 		# An empty answer has 5 bytes: then the container belongs to another sandbox.
-		if [ "$(cri ListContainers '\207\n\204\1\n@%s\32@%s' "$id" "$1" | wc -c)" -gt 5 ]; then
-			cri StopContainer 'D\n@%s\20\36' "$id" &
+		if [ "$(cri ContainerInSandbox "$id" "$1" | wc -c)" -gt 5 ]; then
+			cri StopContainer "$id" &
 		fi
 	done
 	wait
-	cri StopPodSandbox 'B\n@%s' "$1" && cri RemovePodSandbox 'B\n@%s' "$1"
+	cri StopPodSandbox "$1" && cri RemovePodSandbox "$1"
 }
 
 sandboxes_by_curl() (

@@ -10,11 +10,7 @@ use crate::{
     gather::node::write_rules,
 };
 
-const STATE: Script = Script::new(concat!(
-    upkeep::prelude!(),
-    include_str!("../../gather/node/common.sh"),
-    include_str!("backup.sh")
-));
+const STATE: Script = Script::on_node(include_str!("backup.sh"));
 
 /// The input has a path in each line. Without its option, GNU tar changes names with a backslash. busybox has neither this
 /// option nor another for lists of files. Without the second test of `find`, a name with a line break could be an option.

@@ -21,12 +21,7 @@ use crate::{
 };
 
 /// Gives batches to the tools of a node. It does not end with the connection, and only one can run at a time.
-const APPLY: Script = Script::new(TEXT);
-const TEXT: &str = concat!(
-    upkeep::prelude!(),
-    include_str!("../../gather/node/common.sh"),
-    include_str!("apply.sh")
-);
+const APPLY: Script = Script::on_node(include_str!("apply.sh"));
 
 /// Confirms what `apply.sh` has switched off, or waits until the node has undone it.
 const SETTLE: Script = Script::new(include_str!("settle.sh"));
@@ -93,11 +88,7 @@ pub async fn idle(host: &Host, limit: Duration, ui: &Ui) -> Result<bool, HostErr
 /// # Errors
 /// What the plugin or `ssh` said.
 pub async fn try_del(host: &Host, input: &str, limit: Duration) -> Result<(), String> {
-    const TRY: Script = Script::new(concat!(
-        upkeep::prelude!(),
-        include_str!("../../gather/node/common.sh"),
-        include_str!("try_del.sh")
-    ));
+    const TRY: Script = Script::on_node(include_str!("try_del.sh"));
     let output = host
         .run(TRY, input.as_bytes(), limit)
         .await

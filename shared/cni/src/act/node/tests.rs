@@ -72,7 +72,7 @@ impl Node {
     }
 
     fn apply(&self, token: &str, batches: &[Batch]) -> Output {
-        sh(&self.shell, &self.script(TEXT), &input(token, batches))
+        sh(&self.shell, &self.script(&APPLY.text()), &input(token, batches))
     }
 
     fn settle(&self, request: &str) -> String {
@@ -90,7 +90,7 @@ impl Node {
     /// Starts a batch that waits for [`Self::release`], and one that writes `file`.
     fn hold(&self, token: &str) -> Child {
         let batches = [self.held(), self.write("file", "new", "")];
-        let mut child = start(&self.shell, &self.script(TEXT), &input(token, &batches));
+        let mut child = start(&self.shell, &self.script(&APPLY.text()), &input(token, &batches));
         let has_begun = || {
             let mut folders = fs::read_dir(self.path("run")).unwrap().flatten();
             folders.any(|folder| folder.path().join("said").exists())
@@ -153,7 +153,7 @@ fn incomplete_input_changes_nothing() {
         );
         // Without its last line break, the input is still complete.
         for length in (0..all.len() - 1).step_by(11).chain([all.len() - 2]) {
-            let output = sh(shell, &node.script(TEXT), &all[..length]);
+            let output = sh(shell, &node.script(&APPLY.text()), &all[..length]);
             assert!(!output.status.success(), "{length}: {output:?}");
             assert_eq!(node.read("file"), "old", "{length}");
             assert!(node.is_clean(), "{length}");
@@ -170,7 +170,7 @@ fn what_nobody_confirms_is_undone_in_reverse_order() {
             node.write("file", "2", "1"),
             Batch::new(Tool::Write, node.path("other") + "\nstays"),
         ];
-        let script = node.script(TEXT).replace("await 20 ", "await 1 ");
+        let script = node.script(&APPLY.text()).replace("await 20 ", "await 1 ");
         let output = sh(shell, &script, &input("t1", &batches));
         assert!(output.status.success(), "{output:?}");
         assert_eq!(node.settle("t2\n"), "");
@@ -191,7 +191,7 @@ fn what_is_confirmed_stays() {
         let output = node.apply("t1", &[node.write("file", "new", "old")]);
         assert!(output.status.success(), "{output:?}");
         // Until then, no other run changes the node.
-        let script = node.script(TEXT).replace("await 10 ", "await 0 ");
+        let script = node.script(&APPLY.text()).replace("await 10 ", "await 0 ");
         let other = sh(shell, &script, &input("-", &[node.write("file", "other", "")]));
         assert!(
             String::from_utf8_lossy(&other.stderr).contains("another run"),
@@ -226,7 +226,7 @@ fn a_killed_script_leaves_nothing_switched_off() {
     for shell in shells() {
         let node = Node::new(shell);
         let batches = [node.write("file", "new", "old"), node.held()];
-        let mut child = start(shell, &node.script(TEXT), &input("t1", &batches));
+        let mut child = start(shell, &node.script(&APPLY.text()), &input("t1", &batches));
         while !Path::new(&node.path("file")).exists() {
             thread::sleep(Duration::from_millis(1));
         }

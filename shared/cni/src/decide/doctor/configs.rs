@@ -8,7 +8,7 @@ use super::{
     context::{Context, Node, Problem, version},
 };
 use crate::{
-    decide::plan::sandboxes::old_shim,
+    decide::plan::sandboxes::{old_shim, unit_with_old_configuration},
     facts::{Config, Local, Plugin},
 };
 
@@ -140,10 +140,25 @@ pub fn several(context: &Context<'_>, findings: &mut Vec<Finding>) {
     });
 }
 
-/// C11: containerd has not noticed a change.
+/// C11: the runtime has not noticed a change.
 pub fn unnoticed(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C11", findings, |node| {
         let runtime = &node.local.runtime;
+        if let Some(unit) = unit_with_old_configuration(node.local)
+            && node.local.configs.is_empty()
+            && !runtime.version.is_empty()
+            && runtime.not_ready.is_none()
+        {
+            let text = format!(
+                "{} has no CNI configuration, but Docker still uses a deleted one",
+                runtime.config_folder
+            );
+            return Some(Problem::new(
+                Level::Crit,
+                text,
+                format!("on node NODE, as root: 'systemctl restart {unit}'; then install a CNI"),
+            ));
+        }
         let current = current(node.local)?;
         if !runtime.version.starts_with("containerd") || loaded(node.local).any(|network| *network == current.network) {
             return None;

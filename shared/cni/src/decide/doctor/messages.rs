@@ -5,9 +5,10 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use super::{
     super::finding::{Finding, Level},
     commands,
+    configs::used,
     context::{Context, Problem, report},
 };
-use crate::facts::{Identity, Login, PodError};
+use crate::facts::{Identity, Local, Login, PodError};
 
 /// A known error.
 struct Known {
@@ -177,16 +178,35 @@ fn identity<'a>(context: &Context<'a>, error: &PodError, known: &Known) -> Optio
     identities.find(|identity| meaning.contains(&identity.cni))
 }
 
-/// Whether an error is from a time when a CNI did not run, or could not log in, and it works again. The API server keeps
+/// Whether an error is from a time when a CNI did not run, or could not log in, and it works again or was removed. The API server keeps
 /// Events for an hour.
 fn is_over(context: &Context<'_>, error: &PodError, known: &Known) -> bool {
     if known.id == "C05" && identity(context, error, known).is_some_and(|identity| identity.login == Login::Works) {
         return true;
     }
+    let missed = error
+        .message
+        .split_once("failed to find plugin ")
+        .and_then(|(_, rest)| rest.split(' ').next());
+    if let Some((name, local)) = missed.zip(context.local(&error.node))
+        && known.id == "C02"
+    {
+        return local
+            .plugin_file(name.trim_matches(['"', '\\']))
+            .is_some_and(|(_, file)| file.is_executable);
+    }
     let mut cnis = context.catalogue.cnis();
     // These messages name a file of the CNI.
     let entry = cnis.find(|entry| known.id == "C08" && known.parts[0].contains(&entry.name));
-    entry.is_some_and(|entry| context.agents(entry).any(|agent| agent.ready_on.contains(&error.node)))
+    entry.is_some_and(|entry| {
+        let is_unused = |local: &Local| {
+            local.files.contains_key(&local.runtime.config_folder)
+                && !used(local).any(|plugin| entry.plugins.contains(&plugin.kind))
+        };
+        let is_removed =
+            context.is_installed(entry) == Some(false) && context.local(&error.node).is_some_and(is_unused);
+        is_removed || context.agents(entry).any(|agent| agent.ready_on.contains(&error.node))
+    })
 }
 
 /// What to do. The hint of C15 is for plugins that use the Service `kubernetes`, and those about Calico are for an

@@ -67,7 +67,7 @@ pub enum Tool {
     /// Writes a file. The first line is its path, the rest its content.
     Write,
     /// Waits until the container runtime has loaded a CNI configuration. The first line is the folder, the second a text that
-    /// `crictl info` shows then. A third has the seconds to wait first.
+    /// `crictl info` shows then. A third has the seconds to wait first. The line `restart UNIT` makes a runtime forget one.
     Load,
     /// Stops and removes sandboxes, several at the same time. Each line is an ID.
     Sandboxes,

@@ -11,6 +11,8 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use upkeep::machine::{DOCKERSHIM, runtime_of};
+
 pub use self::shim::has_plugin;
 use super::{Batch, Plan, Tool, files::paths};
 use crate::{
@@ -142,6 +144,16 @@ pub fn is_only_cni(local: &Local, claims: &[&Claim]) -> bool {
 /// Deletes the CNI configurations in claims.
 pub fn retire(claims: &[&Claim]) -> Option<Batch> {
     paths(Tool::Delete, configs(claims).into_iter())
+}
+
+/// dockershim and cri-dockerd keep their last configuration until they restart, and the node stays Ready.
+pub(crate) fn unit_with_old_configuration(local: &Local) -> Option<&'static str> {
+    let socket: &str = &local.runtime.socket;
+    (runtime_of(socket) == Some("docker") && local.joined_by.is_some()).then_some(if socket == DOCKERSHIM {
+        "kubelet"
+    } else {
+        "cri-docker"
+    })
 }
 
 /// The CNI configurations in claims.

@@ -108,7 +108,14 @@ impl Removal<'_> {
             Mode::NodesOnly => Vec::new(),
             Mode::Rescue | Mode::Uninstall | Mode::Reset => sandboxes::plan(local, &attached, &claims),
         };
-        let plan = plan::plan(&context, &claims);
+        let mut plan = plan::plan(&context, &claims);
+        if let Some(unit) = sandboxes::unit_with_old_configuration(local)
+            && !plan.is_empty()
+            && sandboxes::is_only_cni(local, &claims)
+        {
+            plan.remove
+                .push(Batch::new(plan::Tool::Load, format!("restart {unit}\n")));
+        }
 
         let kept = plan::kept(&context, &claims);
         let stays = stays::of(&context, target, &claims, &kept);

@@ -22,7 +22,7 @@ use crate::{
         target::{Mode, Target},
         unread::{Unread, unread},
     },
-    facts::{Cluster, Local, Machine, NodeResidue, Objects, Policies},
+    facts::{Backend, Cluster, Local, Machine, NodeResidue, Objects, Policies},
 };
 
 /// The checks of `doctor` that explain why pods cannot stop.
@@ -288,6 +288,17 @@ pub fn important(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
     found
 }
 
+/// Kernels load `nf_tables` as soon as a program asks for its rules. CNIs use nftables only where the node does.
+fn has_only_legacy_rules(local: &Local) -> bool {
+    let has = |backend: Backend| {
+        local
+            .tables
+            .iter()
+            .any(|table| table.id.backend == backend && (backend == Backend::Legacy || !table.rules.is_empty()))
+    };
+    has(Backend::Legacy) && !has(Backend::Nft)
+}
+
 fn missing_tools(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
     let tools = [
         (
@@ -310,6 +321,7 @@ fn missing_tools(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
         .filter_map(|(command, module, package, items, is_used)| {
             let lacks = |local: &Local| {
                 local.modules.contains(module)
+                    && !(module == "nf_tables" && has_only_legacy_rules(local))
                     && local
                         .unread
                         .get(command)

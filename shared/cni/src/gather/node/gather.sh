@@ -155,23 +155,22 @@ setting() {
 
 # The same as crictl reads. Of the configuration only the part for CNI: the rest can contain passwords.
 runtime_by_curl() {
-	text=$(cri Version '\0' | base64) && [ "$text" ] || return
+	text=$(cri_seconds=5 cri Version | base64) && [ "$text" ] || return
 	section criversion 'crictl version' "$text"
-	info=$(cri Status '\2\10\1' | tr -c ' -~' '\n' | sed -n 's/^.\{0,2\}\({"PluginDirs".*}\)$/{"cniconfig":\1}/p' | hide)
+	text=$(cri Status | tr -c ' -~' '\n' | grep -a -m 1 NetworkPluginNotReady) && section notready '' NetworkPluginNotReady
+	info=$(cri Status | tr -c ' -~' '\n' | sed -n 's/^.\{0,2\}\({"PluginDirs".*}\)$/{"cniconfig":\1}/p' | hide)
 	if [ "$info" ]; then section info 'crictl info' "$info"; fi
-	text=$(cri ListPodSandbox '\0' | base64)
+	text=$(cri ListPodSandbox | base64)
 	section crisandboxes 'crictl pods' "$text"
 	for id in $(printf '%s\n' "$text" | base64 -d | cri_ids); do
-		section cristatus 'crictl inspectp' "$(cri PodSandboxStatus 'B\n@%s' "$id" | base64)"
+		section cristatus 'crictl inspectp' "$(cri PodSandboxStatus "$id" | base64)"
 	done
 }
 
 runtime() {
 	info=''
-	find_socket
-	section socket '' "$socket"
-	if [ "$socket" ] && ! command -v crictl >/dev/null && runtime_by_curl; then return; fi
-	if [ "$socket" ] && show version crictl version; then
+	[ "$socket" ] || return
+	if try version crictl version; then
 		version=$text
 		info=$($limit crictl info </dev/null | hide)
 		section info 'crictl info' "$info"
@@ -182,6 +181,18 @@ runtime() {
 				section containers '' "$(printf '%s\n' "$text" | shorten | sed -n 's/^ *"podSandboxId": *"\(.*\)",*$/\1/p')"
 			;;
 		esac
+	elif ! runtime_by_curl; then
+		# After a reset, no kubelet serves dockershim.
+		if [ "$socket" = $dockershim ] && text=$(pod_containers) && [ -z "$text" ]; then
+			section version '' 'RuntimeName: docker'
+		else
+			! show version crictl version || section error 'crictl pods' 'the runtime does not answer each time'
+		fi
+	fi
+	# The status of dockershim has no folders.
+	if [ "$socket" = $dockershim ]; then
+		info="{\"PluginConfDir\": \"$(kubelet_flag cni-conf-dir /etc/cni/net.d)\", \"PluginDirs\": \"$(kubelet_flag cni-bin-dir /opt/cni/bin)\"}"
+		section pluginfolders '' "$(setting PluginDirs)"
 	fi
 }
 
@@ -235,10 +246,6 @@ files() {
 	for path in /opt/cni/bin/* /etc/cni/bin/* /usr/lib/cni/* /usr/libexec/cni/*; do
 		if [ -x "$path" ]; then section program "$path" ''; fi
 	done
-	for path in /etc/kubernetes/kubelet.conf /var/lib/kubelet/kubeconfig /var/lib/rancher/*/agent/kubelet.kubeconfig \
-		/var/lib/k0s/kubelet.conf /var/snap/microk8s/current/credentials/kubelet.config; do
-		if [ -e "$path" ]; then section joined "$path" ''; fi
-	done
 	for folder in $(setting PluginDirs); do
 		patterns="$folder/*"
 		section plugins "$folder" "$(list -e -L)"
@@ -282,15 +289,9 @@ gather() {
 	for path in /run/kubectl-upkeep.*.*; do
 		if [ -d "$path" ]; then section busy '' ''; fi
 	done
-	section user '' "$(id -u)"
-	read -r text </proc/sys/kernel/osrelease
-	section kernel '' "$text"
-	# As the kubelet reads it.
-	section machine '' "$(cat /etc/machine-id || cat /var/lib/dbus/machine-id)"
-	section clock '' "$(date +%s)"
+	read_machine
 	# sudo removes the variable, but still has it itself.
 	section ssh '' "${SSH_CONNECTION:-$(tr '\0' '\n' <"/proc/$PPID/environ" | sed -n 's/^SSH_CONNECTION=//p')}"
-	if command -v conntrack >/dev/null; then section tool conntrack ''; fi
 	network
 	if [ -z "${for_removal:-}" ]; then settings; fi
 	runtime

@@ -1,7 +1,6 @@
 use std::{
     fs,
     io::Write as _,
-    os::unix::net::UnixListener,
     process::{Command, Stdio},
 };
 
@@ -34,12 +33,12 @@ pub(super) fn run(shell: &str, script: &str, input: &str) -> Vec<u8> {
 
 /// Reads the network of a shell: `nsenter --target 1 --net sh`.
 pub fn local(shell: &str) -> Local {
-    parse::local(&run(shell, TEXT, ""))
+    parse::local(&run(shell, &GATHER.text(), ""))
 }
 
 /// Only the functions of the script.
-fn functions() -> &'static str {
-    TEXT.rsplit_once("\ngather |").unwrap().0
+fn functions() -> String {
+    GATHER.text().rsplit_once("\ngather |").unwrap().0.to_owned()
 }
 
 #[test]
@@ -56,7 +55,7 @@ fn the_script_reads_this_machine() {
     let mut program = program.spawn().unwrap();
 
     for shell in shells() {
-        let local = parse::local(&run(shell, TEXT, &input));
+        let local = parse::local(&run(shell, &GATHER.text(), &input));
         assert!(!local.unread.contains_key("everything"), "{shell}");
         assert_eq!(local.ssh_address.as_deref(), Some("10.0.0.1"));
         let kernel = fs::read_to_string("/proc/sys/kernel/osrelease").unwrap();
@@ -193,24 +192,4 @@ fn the_script_finds_the_folders_of_the_runtime() {
     );
     let output = String::from_utf8(run("sh", &script, info)).unwrap();
     assert_eq!(output, "/etc/cni/net.d\n/opt/cni/bin\n/usr/lib/cni\n");
-}
-
-/// With the wrong runtime, a node would look as if no pod used its CNI.
-#[test]
-fn the_runtime_of_a_distribution_comes_first() {
-    let folder = tempfile::tempdir().unwrap();
-    let path = |name: &str| folder.path().join(name).display().to_string();
-    let _sockets = ["k3s", "other"].map(|name| UnixListener::bind(path(name)).unwrap());
-    let config = format!("runtime-endpoint: 'unix://{}'\n", path("other"));
-    fs::write(path("crictl.yaml"), config).unwrap();
-    let script = functions()
-        .replace("/run/k3s/containerd/containerd.sock", &path("k3s"))
-        .replace("/var/lib/kubelet", &path("missing"))
-        .replace("/etc/kubernetes", &path("missing"))
-        .replace("/etc/crictl.yaml", &path("crictl.yaml"));
-    let script = format!("{script}\nfind_socket\nprintf %s \"$socket\"");
-    let found = || String::from_utf8(run("sh", &script, "")).unwrap();
-    assert_eq!(found(), path("k3s"));
-    fs::remove_file(path("k3s")).unwrap();
-    assert_eq!(found(), path("other"));
 }

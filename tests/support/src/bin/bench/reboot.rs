@@ -13,7 +13,7 @@ for host in w1:21 cp1:11 cp2:12 cp3:13; do
     node=${host%:*}
     "$KUBECTL" drain $node --ignore-daemonsets
     since=$(date -u +%FT%TZ)
-    ssh -i "$0" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null root@10.77.0.${host#*:} systemctl reboot || :
+    ssh -i "$0" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null ops@10.77.0.${host#*:} sudo systemctl reboot || :
     until get pods -A --field-selector=spec.nodeName=$node \
         -o jsonpath='{range .items[*].status.containerStatuses[*]}{.ready} {.state.running.startedAt}{"\n"}{end}' |
         awk -v since=$since '$1 != "true" || $2 < since { late = 1 } END { exit late || !NR }'; do sleep 0.5; done
@@ -25,7 +25,7 @@ pub fn reboot(plugin: &Path) {
     if let Err(reason) = Kubeadm::available() {
         return println!("no rolling reboot: {reason}");
     }
-    let cluster = Kubeadm::with_worker();
+    let cluster = Kubeadm::start("new", "three").expect("a cluster");
     cluster.run_web();
     let state = tempfile::tempdir().expect("a folder");
     let round = |tool: usize| {

@@ -36,8 +36,8 @@ fn a_node_that_runs_etcd() {
     let raw = read(&[
         ("clock", "", "1000"),
         ("user", "", "0"),
-        ("kubelet", "", "active"),
-        ("tool", "", "/usr/local/bin/etcdctl"),
+        ("units", "", "Id=kubelet.service\nActiveState=active"),
+        ("client", "", "/usr/local/bin/etcdctl"),
         ("process", "", "etcd\n--name=cp1\n--data-dir=/data"),
         (
             "folder",

@@ -108,7 +108,7 @@ pub fn status(sandboxes: &mut [Sandbox], text: &str) {
     }
 }
 
-/// Reads an answer of the function `cri` of `common.sh`. A failed call prints nothing, which must not look like an empty list.
+/// Reads an answer of the function `cri` of [`upkeep::machine`]. A failed call prints nothing, which must not look like an empty list.
 ///
 /// # Errors
 /// The answer is incomplete.

@@ -20,7 +20,7 @@ use std::{
 use flate2::read::GzDecoder;
 use upkeep::ssh::{Section, sections};
 
-use crate::facts::{Backend, Family, Local, Table};
+use crate::facts::{Backend, Family, Local, Runtime, Table};
 
 /// How much output is read, in bytes. A small file can contain far more when it is compressed.
 const MAX: u64 = 64_000_000;
@@ -39,11 +39,21 @@ const GZIP: [u8; 2] = [0x1f, 0x8b];
 /// The facts in the output of the script. What is damaged or missing is in `unread`.
 pub fn local(output: &[u8]) -> Local {
     let output = unpack(output, MAX);
+    let mut sections = sections(cut(&output, VALUES));
+    let machine = upkeep::machine::Machine::from_sections(&sections);
     let mut local = Local {
-        runtime: crictl::defaults(),
+        is_root: machine.is_root,
+        kernel: machine.kernel,
+        machine_id: machine.id,
+        clock: machine.clock.unwrap_or_default(),
+        tools: machine.tools,
+        joined_by: machine.kubeconfig,
+        runtime: Runtime {
+            socket: machine.socket,
+            ..crictl::defaults()
+        },
         ..Local::default()
     };
-    let mut sections = sections(cut(&output, VALUES));
     let is_complete = sections.pop_if(|last| last.kind == "end").is_some();
     for section in sections {
         if let Err(reason) = add(&mut local, &section) {
@@ -120,20 +130,15 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
         None => (section.kind.trim_end_matches('4'), Family::V4),
     };
     match kind {
-        "user" => local.is_root = text == "0",
         "busy" => local.is_busy = true,
-        "kernel" => local.kernel = text.into_owned(),
-        "machine" => text.trim().clone_into(&mut local.machine_id),
-        "clock" => local.clock = text.parse().unwrap_or_default(),
+
         // The client, its port, the node, its port.
         "ssh" => {
             let mut words = text.split(' ').map(str::to_owned);
             local.ssh_client = words.next().filter(|client| !client.is_empty());
             local.ssh_address = words.nth(1);
         }
-        "tool" => {
-            local.tools.insert(section.name.clone());
-        }
+
         "links" => {
             local.links = up_to(LINKS, ip::links(bytes)?)?;
             local.filters.extend(ip::programs(bytes)?);
@@ -147,7 +152,7 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
         "cgroup" => tc::add_cgroup(&mut local.filters, &section.name, &text),
         "module" => drop(local.modules.insert(section.name.clone())),
         "program" => local.programs.push(section.name.clone()),
-        "joined" => local.joined_by = Some(section.name.clone()),
+
         "k3s" => local.k3s = text.into_owned(),
         "criversion" => local.runtime.version = cri::version(&text)?,
         "crisandboxes" => local.runtime.sandboxes = up_to(SANDBOXES, cri::sandboxes(&text)?)?,
@@ -170,7 +175,8 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
         "pins" => local.pins = text.lines().map(str::to_owned).collect(),
         "sysctls" => local.sysctls = system::sysctls(&text),
         "networkd" => local.networkd = Some(system::settings(&text)),
-        "socket" => local.runtime.socket = text.into_owned(),
+        "notready" => local.runtime.not_ready = Some(text.into_owned()),
+        "pluginfolders" => local.runtime.plugin_folders = text.lines().map(str::to_owned).collect(),
         "version" => local.runtime.version = crictl::version(&text),
         "info" => crictl::info(&mut local.runtime, &text)?,
         "sandboxes" => local.runtime.sandboxes = up_to(SANDBOXES, crictl::sandboxes(&text)?)?,

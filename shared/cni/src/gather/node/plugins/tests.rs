@@ -30,7 +30,7 @@ fn the_script_runs_only_what_the_kernel_can_run() {
         input += &format!("plugin {}\n", path(name));
     }
     for shell in ["sh", "bash"] {
-        let found = parse(&run(shell, TEXT, &input));
+        let found = parse(&run(shell, &PLUGINS.text(), &input));
         let version = |name: &str| &found.versions[&path(name)];
         let wanted = PluginVersion {
             error: None,
@@ -54,9 +54,9 @@ fn the_script_runs_only_what_the_kernel_can_run() {
 fn the_script_tests_a_connection() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let server = format!("server 127.0.0.1 {}\n", listener.local_addr().unwrap().port());
-    assert_eq!(parse(&run("sh", TEXT, &server)), Answers::default());
+    assert_eq!(parse(&run("sh", &PLUGINS.text(), &server)), Answers::default());
     drop(listener);
-    let found = parse(&run("sh", TEXT, &server));
+    let found = parse(&run("sh", &PLUGINS.text(), &server));
     assert_eq!(found.no_connection.as_deref(), Some("Connection refused"));
 }
 

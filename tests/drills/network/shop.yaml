@@ -18,6 +18,7 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec:
+      tolerations: [{key: node-role.kubernetes.io/control-plane}]
       containers:
         - name: web
           image: localhost/coredns:1
@@ -35,6 +36,7 @@ spec:
     metadata: {labels: {app: client}}
     spec:
       volumes: [{name: log, hostPath: {path: /var/log}}]
+      tolerations: [{key: node-role.kubernetes.io/control-plane}]
       containers:
         - name: client
           image: localhost/coredns:1

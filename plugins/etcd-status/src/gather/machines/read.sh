@@ -1,0 +1,36 @@
+# See READ in script.rs.
+read_machine
+# Hints name this tool, so it has to be in the PATH of a login, without the folders that the prelude adds.
+section client '' "$(PATH=${PATH%:/usr/local/sbin:*} && { command -v crictl || command -v etcdctl; })"
+net=$(readlink /proc/self/ns/net)
+data=$(stat -c %u /var/lib/rancher/rke2/server/db/etcd 2>/dev/null || stat -c %u /var/lib/etcd 2>/dev/null)
+for comm in /proc/[0-9]*/comm; do
+	name=
+	read -r name <"$comm"
+	if [ "$name" = k3s-server ] && [ "$(stat -c %u "$comm") $(readlink "${comm%/comm}/ns/net")" = "0 $net" ]; then
+		section k3s '' ''
+	elif [ "$name" = etcd ]; then
+		process=${comm%/comm}
+		case "$(stat -c %u "$process") $(readlink "$process/ns/net") $(readlink "$process/exe")" in
+		"0  " | "0 $net "*/etcd* | "$data  " | "$data $net "*/etcd*)
+			section process '' "$(tr '\0' '\n' <"$process/cmdline")"
+			;;
+		esac
+	fi
+done 2>/dev/null
+IFS=
+while read -r pattern; do
+	for path in $pattern; do
+		case $path in
+		*"$newline"*) continue ;;
+		*/etcd.yaml) [ "$(stat -c %u -- "$path" "${path%/*}" 2>/dev/null)" = "0${newline}0" ] || continue ;;
+		esac
+		if [ -d "$path" ]; then
+			section folder "$path" "$(ls -lnA -- "$path" | head -n 2000)"
+			section disk "$path" "$(df -Pk -- "$path")"
+		elif [ -f "$path" ]; then
+			section file "$(stat -c %Y -- "$path") $path" "$(tail -c 32768 -- "$path")"
+		fi
+	done
+done
+section clock '' "$(date +%s)"

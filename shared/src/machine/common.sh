@@ -1,0 +1,52 @@
+# Functions for all scripts on nodes.
+
+fail() { printf '%s\n' "$1" >&2; exit 1; }
+
+# The rest of the function also runs if the connection ends.
+to_the_end() { trap '' HUP INT TERM PIPE; }
+
+# with_words FUNCTION: calls it with the words of `Host::call`, which are a number and so many lines.
+with_words() {
+	read -r count
+	while [ $# -le "$count" ]; do
+		IFS= read -r word
+		set -- "$@" "$word"
+	done
+	"$@"
+}
+
+# saver iptables nft: the program that prints all rules of a back end. Where only one is installed, its name is shorter.
+saver() {
+	if ! command -v "$1-$2-save" >/dev/null; then
+		case $2:$("$1" -V 2>/dev/null) in
+		nft:*nf_tables* | legacy:*legacy* | legacy:*v1.[0-7].*) echo "$1-save" && return ;;
+		esac
+	fi
+	echo "$1-$2-save"
+}
+
+# As the kubelet reads it.
+machine_id() { cat /etc/machine-id 2>/dev/null || cat /var/lib/dbus/machine-id; }
+
+# read_machine [SOCKET]: the sections of `Machine`. The argument is that of find_socket.
+read_machine() {
+	section clock '' "$(date +%s)"
+	section user '' "$(id -u)"
+	section machine '' "$(machine_id)"
+	for fact in boot:random/boot_id hostname:hostname kernel:osrelease; do
+		read -r text <"/proc/sys/kernel/${fact#*:}" && section "${fact%:*}" '' "$text"
+	done
+	section units '' "$(systemctl show -p Id -p ActiveState -p UnitFileState -p WantedBy -p RequiredBy -p BoundBy \
+		kubelet k3s k3s-agent rke2-server rke2-agent k0sworker k0scontroller snap.microk8s.daemon-kubelite.service \
+		containerd crio docker docker.socket cri-docker cri-docker.socket)"
+	for tool in conntrack ipset nft iptables-legacy iptables-nft; do
+		if command -v $tool >/dev/null; then section tool $tool ''; fi
+	done
+	if [ -e /proc/net/nf_conntrack ]; then section tool nf_conntrack ''; fi
+	for path in /etc/kubernetes/kubelet.conf /var/lib/kubelet/kubeconfig /var/lib/rancher/*/agent/kubelet.kubeconfig \
+		/var/lib/k0s/kubelet.conf /var/snap/microk8s/current/credentials/kubelet.config; do
+		if [ -e "$path" ]; then section joined "$path" ''; fi
+	done
+	find_socket "$@"
+	section socket "$guessed" "$socket"
+} 2>/dev/null </dev/null

@@ -1,0 +1,49 @@
+//! The operator works on a control plane node, and has no SSH key there.
+
+use testsupport::{Live, Ran, documented};
+
+use crate::site::{Site, plugins};
+
+const ADMIN: &str = "KUBECONFIG=/etc/kubernetes/admin.conf kubectl";
+
+fn on_cp1(site: &Site, line: &str) -> Ran {
+    let ran = Live::start(
+        site.cluster
+            .host("cp1")
+            .command(&["sh", "-c", &format!("rm -rf /root/.local; {line}")]),
+    )
+    .finish();
+    eprintln!("\n$ {line}\n{}", ran.text());
+    ran
+}
+
+pub fn as_root(site: &Site) {
+    for name in ["kubectl-etcd_status", "kubectl-evacuate", "kubectl-cni_purge"] {
+        site.install("cp1", plugins().join(name), name);
+    }
+    let kubectl = |args: &str| on_cp1(site, &format!("{ADMIN} {args}"));
+    for flag in ["--reboot", "--shutdown", "--reset"] {
+        kubectl(&format!("evacuate cp1 {flag} --sudo --yes"))
+            .expect(3)
+            .says("run it on another machine");
+    }
+    kubectl("cni-purge list --node=cp1 --sudo").expect(0);
+    let prune: &str = "evacuate cp1 --prune-images --dry-run=client --sudo";
+    kubectl(prune).expect(0).says("1 pause");
+    // The same name and machine ID are not enough.
+    kubectl(&format!("{prune} --ssh-host=cp1=10.77.0.21"))
+        .expect(1)
+        .says("host key");
+    kubectl(&format!("{prune} --ssh-option=ProxyJump=10.77.0.21")).expect(1);
+
+    site.move_aside(&["cp1"]);
+    site.broken("api");
+    on_cp1(site, "runuser -u ops -- kubectl etcd-status --sudo").says("its static pod manifest is not in");
+    // The kubeconfig of another cluster, whose API server is down too.
+    kubectl("etcd-status recover --sudo --yes --server=https://10.77.0.21:6443")
+        .expect(1)
+        .says_nothing_of("moved back");
+    kubectl(&documented("etcd-status recover --sudo", "--yes"))
+        .expect(0)
+        .says("manifests moved back");
+}

@@ -1,0 +1,101 @@
+//! All drills. Those that leave their cluster unusable come last.
+
+use crate::{etcd, network, nodes, objects, site::Site};
+
+/// The two arguments of `bed.sh run`.
+pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
+
+const ALL: &str = "single three";
+const CALICO: &str = "new-single new-three";
+
+pub static DRILLS: &[Drill] = &[
+    drill("status", ALL, etcd::status::healthy),
+    drill("stuck-objects", ALL, objects::never_deleted),
+    drill("drain", ALL, nodes::drain::empty),
+    drill("velero", ALL, nodes::drain::backup).needs("velero"),
+    drill("prune-images", ALL, nodes::images::prune),
+    drill("reboot", ALL, nodes::reboot::worker),
+    drill("shutdown", ALL, nodes::reboot::shutdown),
+    drill("reset", ALL, nodes::reset::worker),
+    drill("deleted-node", ALL, nodes::reset::deleted_worker),
+    drill("dead-node", ALL, nodes::drain::dead),
+    drill("probe", ALL, network::doctor::probe),
+    drill("moved-plugins", ALL, network::doctor::moved_plugins),
+    drill("expired-token", CALICO, network::doctor::expired_token),
+    drill("tun-device", CALICO, network::doctor::tun_device),
+    drill("legacy-rules", CALICO, network::doctor::legacy_rules),
+    drill("remove-cni", ALL, network::removal::installed),
+    drill("rescue-cni", ALL, network::removal::deleted_first),
+    drill("defrag", "three", etcd::members::different_sizes),
+    drill("members", "three", etcd::members::moved_removed_and_added),
+    drill("dead-member", "three", etcd::members::dead),
+    drill("copied-certs", "three", etcd::recover::copied_certificates),
+    drill("deleted-member", "three", nodes::control_plane::deleted),
+    drill("moved-manifests", ALL, etcd::recover::moved_manifests),
+    drill("reboot-api", "single", nodes::reboot::only_control_plane),
+    drill("on-the-node", ALL, etcd::local::as_root),
+    drill("docker-runtimes", "old-single", nodes::docker::two_runtimes),
+    drill("docker-half-reset", "old-single", nodes::docker::half_reset),
+    drill("reboot-refusals", "new-three", nodes::reboot::refused),
+    drill("reboot-stops", "new-three", nodes::reboot::stops),
+    drill("reboot-all", "new-three", nodes::reboot::all),
+    drill("reboot-cut", "new-three", nodes::reboot::interrupted),
+    drill("prune-cut", "new-single", nodes::images::interrupted),
+    drill("reset-refusals", "new-single", nodes::reset::refused),
+    drill("reset-cut", "new-single", nodes::reset::interrupted),
+    drill("member-refusals", "new-three", nodes::control_plane::refused),
+    drill("member-cut", "new-three", nodes::control_plane::interrupted),
+    drill("member-dead", "new-three", nodes::control_plane::dead),
+    drill("wrong-member", "new-three", etcd::members::never_started),
+    drill("recover-cut", "new-three", etcd::recover::interrupted),
+    drill("power-failures", "new-three", etcd::status::power_failures),
+    drill("hints-manifests", "new-three", etcd::hints::moved_manifests),
+    drill("hints-certs", "new-three", etcd::hints::copied_certificates),
+    drill("hints-sizes", "new-three", etcd::hints::different_sizes),
+    drill("hints-join", "new-three", etcd::hints::failed_join),
+    drill("restore-refusals", "new-three", etcd::unfit::nothing_is_changed),
+    drill("restore-snapshot", "three", etcd::restore::snapshot),
+    drill("restore-cut", "new-three", etcd::restore::interrupted),
+    drill("lost-quorum", "three", etcd::restore::lost_quorum).fails_on("old-three"),
+    drill("two-cnis", ALL, network::removal::one_of_two),
+    drill("lost-machines", "new-three", etcd::restore::lost_machines),
+    drill("copied-pki", "three", etcd::recover::copied_pki).fails_on("old-three new-three"),
+    drill("to-cilium", CALICO, network::cilium::moves).needs("cilium"),
+    drill("via-pod", "bare", network::via_pod::sees_the_same),
+    drill("to-cilium-cut", "bare", network::cilium::interrupted).needs("cilium"),
+    drill("remove-cilium", "bare", network::cilium::removal).needs("cilium"),
+];
+
+pub struct Drill {
+    pub name: &'static str,
+    /// Names of [`CLUSTERS`], or halves of them.
+    pub clusters: &'static str,
+    pub run: fn(&Site),
+    /// An argument of `build.sh`.
+    pub needs: Option<&'static str>,
+    /// The clusters on which the plugins cannot do this yet. `docs/drills.md` has the reason.
+    pub fails_on: &'static str,
+}
+
+const fn drill(name: &'static str, clusters: &'static str, run: fn(&Site)) -> Drill {
+    Drill {
+        name,
+        clusters,
+        run,
+        needs: None,
+        fails_on: "",
+    }
+}
+
+impl Drill {
+    const fn needs(self, part: &'static str) -> Self {
+        Self {
+            needs: Some(part),
+            ..self
+        }
+    }
+
+    const fn fails_on(self, fails_on: &'static str) -> Self {
+        Self { fails_on, ..self }
+    }
+}

@@ -1,0 +1,113 @@
+//! `doctor --probe` and `doctor --fix`.
+
+use testsupport::Ran;
+
+use crate::site::{Site, until};
+
+/// No token lasts less than ten minutes. So this signs the same one again, with times in the past.
+const EXPIRE: &str = r#"file=/etc/cni/net.d/calico-kubeconfig
+old=$(grep -oE 'eyJ[A-Za-z0-9_.-]+\.[A-Za-z0-9_-]+' $file)
+encode() { basenc --base64url -w 0 | tr -d =; }
+claims=$(echo "$old" | cut -d . -f 2 | basenc --base64url -d | sed -E 's/"(exp|iat|nbf)":[0-9]+/"\1":1700000000/g')
+new=${old%%.*}.$(printf %s "$claims" | encode)
+sed -i "s/$old/$new.$(printf %s "$new" | openssl dgst -sha256 -sign /etc/kubernetes/pki/sa.key | encode)/" $file"#;
+const PROXY: &str = "mkdir /dev/net && mknod /dev/net/tun c 10 200; ip tuntap add proxy mode tun
+ip addr add 198.18.0.1/30 dev proxy; ip link set proxy up; ip route prepend default dev proxy; ip route add 10.96.0.0/16 dev eth0";
+
+#[track_caller]
+fn fix(site: &Site) -> Ran {
+    site.incident("cni-purge doctor --fix --sudo", "--yes").expect(0)
+}
+
+/// `@` stands for its DaemonSet.
+fn calico(site: &Site, words: &str) -> String {
+    site.admin(&format!(
+        "kubectl -n kube-system {}",
+        words.replace('@', "daemonset/calico-node")
+    ))
+}
+
+/// All at once, which is faster than a rollout.
+fn restart_calico(site: &Site, setting: &str) {
+    calico(site, &format!("set env @ -c calico-node {setting}"));
+    calico(site, "delete pods -l k8s-app=calico-node");
+}
+
+pub fn probe(site: &Site) {
+    let probe = || site.incident("cni-purge doctor --probe --sudo", "");
+    probe().expect(0).says_nothing_of("FAIL");
+    site.sh("w1", "sysctl -w net.ipv4.ip_forward=0");
+    site.broken("pods");
+    site.sh(
+        "w1",
+        &probe().expect(1).says("node w1: forwarding is off").hint("sysctl"),
+    );
+}
+
+pub fn moved_plugins(site: &Site) {
+    site.sh("w1", "mkdir /etc/cni/bin; mv /opt/cni/bin/* /etc/cni/bin");
+    site.broken("pods");
+    fix(site).says("C02 fixed");
+    site.judge("");
+    site.sh(
+        "w1",
+        "cp --remove-destination /etc/cni/bin/* /opt/cni/bin; rm -r /etc/cni/bin",
+    );
+}
+
+pub fn expired_token(site: &Site) {
+    let expire = || site.sh("cp1", EXPIRE);
+    expire();
+    site.purge("doctor --only=C05")
+        .expect(1)
+        .says("it expired")
+        .says("--fix");
+    site.run("cni-purge doctor --fix --yes --via=pod")
+        .expect(0)
+        .says("C05 fixed");
+    expire();
+    site.broken("pods");
+    fix(site).says("C05 fixed");
+}
+
+pub fn tun_device(site: &Site) {
+    let on_all = |lines: &str| site.nodes.iter().for_each(|node| drop(site.sh(node, lines)));
+    on_all(PROXY);
+    restart_calico(site, "IP=autodetect");
+    until("the wrong address", || {
+        site.purge("doctor --only=C04")
+            .stdout
+            .contains("198.18.0.1 of proxy (tun)")
+    });
+    site.broken("nodes");
+
+    calico(site, "annotate @ meta.helm.sh/release-name=network");
+    site.purge("doctor --fix --yes --only=C04")
+        .expect(1)
+        .says("IP_AUTODETECTION_METHOD=kubernetes-internal-ip")
+        .says("Helm (network) manages it");
+    calico(site, "annotate @ meta.helm.sh/release-name-");
+    calico(site, "set env @ -c calico-node IP=198.18.0.1");
+    site.purge("doctor --fix --yes --only=C04 --step-timeout=10s")
+        .expect(1)
+        .says("C04 undone");
+    assert!(!calico(site, "set env @ --list").contains("IP_AUTODETECTION_METHOD"));
+    calico(site, "set env @ -c calico-node IP=autodetect");
+
+    fix(site).says("C04 fixed");
+    site.judge("");
+    on_all("ip link del proxy; ip route del 10.96.0.0/16");
+    restart_calico(site, "IP_AUTODETECTION_METHOD-");
+}
+
+pub fn legacy_rules(site: &Site) {
+    restart_calico(site, "FELIX_IPTABLESBACKEND=Legacy");
+    site.wait_rollout("daemonset/calico-node");
+    site.broken("pods");
+    site.purge("doctor --probe --only=C30").expect(1).says("FAIL");
+    site.run("cni-purge doctor --fix --yes --via=pod")
+        .expect(1)
+        .says("connect by SSH");
+    fix(site).says("C03 fixed");
+    assert!(!site.sh("w1", "iptables-legacy-save").contains("cali"));
+}

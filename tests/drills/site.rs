@@ -1,0 +1,212 @@
+//! A cluster and its operator, who has kubectl, the plugins, and a login with sudo on each host.
+
+use std::{
+    env, fs,
+    path::PathBuf,
+    process::{Command, Stdio},
+};
+
+use serde_json::Value;
+use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Live, Ran, documented, killed_at_each_step, wait_for};
+
+use crate::results::FALSE_OK;
+
+/// A file in the folder of a cluster that no other drill can use. It names what the cluster has lost.
+pub const SPENT: &str = "spent";
+
+/// The beginning of a command, its user, and the roles in `docs/rbac`. Other commands run as the administrator.
+const USERS: [(&str, &str, &str); 3] = [
+    (
+        "evacuate",
+        "evacuator",
+        "node-pods evacuate-look evacuate-empty evacuate-lock evacuate-delete evacuate-dead-node \
+        evacuate-reset evacuate-rejoin etcd-status-look etcd-status-exec",
+    ),
+    ("cni-purge doctor", "doctor", "cni-purge node-pods cni-purge-fix"),
+    (
+        "cni-purge",
+        "purger",
+        "cni-purge node-pods cni-purge-fix cni-purge-rescue evacuate-look evacuate-empty evacuate-lock",
+    ),
+];
+
+/// Only commands of drills find these tools.
+const TOOLS: &str = "export PATH=$PATH:/opt/drill ETCDCTL_COMMAND_TIMEOUT=60s pki=/etc/kubernetes/pki/etcd
+export ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/healthcheck-client.crt ETCDCTL_KEY=$pki/healthcheck-client.key";
+
+/// ssh ignores `HOME`.
+const SSH: &str = r#"printf 'User ops\nIdentityFile %s\nIdentitiesOnly yes\nUserKnownHostsFile /dev/null\nStrictHostKeyChecking no\n' "$IMAGE/ssh-key" >ssh-config
+printf '#!/bin/sh\nexec /usr/bin/ssh -F %s/ssh-config "$@"\n' "$PWD" | install -D /dev/stdin bin/ssh
+ln -s "$IMAGE/root/usr/bin/kubectl" bin/"#;
+
+pub struct Site {
+    pub cluster: Kubeadm,
+    pub nodes: Vec<String>,
+    pub is_old: bool,
+    /// The backups, and what earlier runs have seen. It is empty at the beginning of each drill.
+    pub state: tempfile::TempDir,
+}
+
+pub fn plugins() -> PathBuf {
+    env::current_exe().unwrap().with_file_name("")
+}
+
+pub fn until(what: &str, mut holds: impl FnMut() -> bool) {
+    wait_for(what, DEFAULT_TIMEOUT, || holds().then_some(()));
+}
+
+impl Site {
+    pub fn open(cluster: Kubeadm) -> Self {
+        let site = Self {
+            nodes: cluster.setting("HOSTS").split(' ').map(str::to_owned).collect(),
+            is_old: cluster.setting("CLUSTER") == "old",
+            state: tempfile::tempdir_in(cluster.dir()).unwrap(),
+            cluster,
+        };
+        if !site.cluster.dir().join("bin").exists() {
+            site.admin(&format!("IMAGE='{}'\n{SSH}", site.cluster.setting("IMAGE")));
+            for (_, user, roles) in USERS {
+                site.cluster.user_with_roles(user, &Vec::from_iter(roles.split(' ')));
+            }
+            site.ask(0, "remember", "").expect(0);
+            if site.cluster.setting("SHAPE") != "bare" {
+                site.cluster.run_web();
+            }
+        }
+        site
+    }
+
+    pub fn control_plane(&self) -> Vec<&str> {
+        self.nodes
+            .iter()
+            .map(String::as_str)
+            .filter(|node| node.starts_with("cp"))
+            .collect()
+    }
+
+    /// Shell commands of the administrator, in the folder of the cluster.
+    pub fn shell(&self, lines: &str) -> Command {
+        let (folder, tools) = (self.cluster.dir(), self.cluster.setting("BIN"));
+        let mut shell = self.cluster.command("/bin/sh");
+        shell
+            .args(["-ec", lines])
+            .current_dir(folder)
+            .stdin(Stdio::null())
+            .env_clear();
+        shell.env(
+            "PATH",
+            format!("{}/bin:{}:{tools}:/usr/bin:/bin", folder.display(), plugins().display()),
+        );
+        shell
+            .env("HOME", folder)
+            .env("XDG_STATE_HOME", self.state.path())
+            .env("KUBECONFIG", self.cluster.kubeconfig());
+        shell
+    }
+
+    pub fn try_admin(&self, lines: &str) -> Ran {
+        Live::start(self.shell(lines)).finish()
+    }
+
+    #[track_caller]
+    pub fn admin(&self, lines: &str) -> String {
+        self.try_admin(lines).expect(0).stdout
+    }
+
+    /// `line` follows `kubectl`.
+    pub fn command(&self, line: &str) -> Command {
+        eprintln!("\n$ kubectl {line}");
+        let mut command = self.shell(&format!("exec kubectl {line}"));
+        if let Some((_, user, _)) = USERS.iter().find(|(start, ..)| line.starts_with(start)) {
+            command.env("KUBECONFIG", self.cluster.dir().join(format!("{user}.kubeconfig")));
+        }
+        command
+    }
+
+    pub fn run(&self, line: &str) -> Ran {
+        let ran = Live::start(self.command(line)).finish();
+        eprintln!("{}after {:.1?}", ran.text(), ran.took);
+        ran
+    }
+
+    /// A command of `docs/incidents.md`. `values` replace its words in capitals, and answer its questions.
+    #[track_caller]
+    pub fn incident(&self, line: &str, values: &str) -> Ran {
+        self.run(&documented(line, values))
+    }
+
+    /// Kills the plugin after each result line, until it prints `last`.
+    pub fn with_kills(&self, line: &str, last: &str) -> Vec<String> {
+        killed_at_each_step(|| self.command(line), last, |_| {})
+    }
+
+    /// As root on a node.
+    pub fn try_sh(&self, node: &str, lines: &str) -> Ran {
+        Live::start(
+            self.cluster
+                .host(node)
+                .command(&["sh", "-ec", &format!("{TOOLS}\n{lines}")]),
+        )
+        .finish()
+    }
+
+    #[track_caller]
+    pub fn sh(&self, node: &str, lines: &str) -> String {
+        self.try_sh(node, lines).expect(0).stdout
+    }
+
+    /// Copies a program to `/usr/local/bin` of a node.
+    pub fn install(&self, node: &str, program: PathBuf, name: &str) {
+        let mut copy = self
+            .cluster
+            .host(node)
+            .command(&["install", "/dev/stdin", &format!("/usr/local/bin/{name}")]);
+        assert!(copy.stdin(fs::File::open(program).unwrap()).status().unwrap().success());
+    }
+
+    /// Null if it does not exist.
+    pub fn node(&self, name: &str) -> Value {
+        self.cluster.get(&format!("node/{name}"))
+    }
+
+    fn ask(&self, seconds: u32, checks: &str, without: &str) -> Ran {
+        Live::start(
+            self.cluster
+                .script("../../drills/judge.sh", &[&seconds.to_string(), checks, without]),
+        )
+        .finish()
+    }
+
+    /// Waits until this check of the judge fails.
+    pub fn broken(&self, check: &str) {
+        // Healthy pods need some seconds, too.
+        let seconds: u32 = if check == "pods" { 20 } else { 0 };
+        let ran = wait_for(format!("the failure of {check}"), DEFAULT_TIMEOUT, || {
+            Some(self.ask(seconds, check, "")).filter(|ran| ran.code == Some(1))
+        });
+        eprintln!("\nbroken: {}", ran.stdout);
+    }
+
+    /// Ends the drill unless the cluster works. `without` has what the operation was meant to take away.
+    pub fn judge(&self, without: &str) {
+        let ran = self.ask(150, "etcd api nodes pods foreign", without);
+        eprintln!("\nthe judge, after {:.1?}: {}", ran.took, ran.text());
+        if ran.code != Some(0) {
+            eprintln!(
+                "{}",
+                self.try_admin("kubectl get pods -A -o wide --request-timeout=5s")
+                    .stdout
+            );
+            std::process::exit(FALSE_OK);
+        }
+    }
+
+    /// For a drill that does not restore its cluster.
+    pub fn spend(&self, without: &str) {
+        fs::write(self.cluster.dir().join(SPENT), without).unwrap();
+    }
+
+    pub fn last_judgement(&self) {
+        self.judge(&fs::read_to_string(self.cluster.dir().join(SPENT)).unwrap_or_default());
+    }
+}

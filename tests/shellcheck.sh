@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# Runs shellcheck on the judge of the drills, and on the scripts for nodes, each joined with the functions that precede it there.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+tests/testbed/build.sh lint
+command -v shellcheck >/dev/null || { echo "error: shellcheck is not installed: https://www.shellcheck.net" >&2 && exit 1; }
+joined=${CARGO_TARGET_DIR:-target}/node-scripts
+mkdir -p "$joined"
+
+join() { # name, files
+	{
+		sed -n '/r#"/,/^"#/p' shared/src/ssh/sections.rs | sed 's/.*r#"//; $d'
+		# shared/src/machine/cri.rs generates the real one.
+		echo "cri_request() { method='' request=''; }"
+		cat shared/src/machine/{common,runtime}.sh "${@:2}"
+	} >"$joined/$1.sh"
+}
+
+join evacuate plugins/evacuate/src/host/machine/{read,act}.sh
+join etcd-read plugins/etcd-status/src/gather/machines/read.sh
+join etcd-act plugins/etcd-status/src/act/node.sh
+join cni-gather shared/cni/src/gather/node/gather.sh
+join cni-apply shared/cni/src/act/node/apply.sh
+# SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.
+shellcheck --shell=sh --severity=warning --exclude=SC3013,SC2120 "$joined"/*.sh
+shellcheck --severity=warning tests/drills/judge.sh
