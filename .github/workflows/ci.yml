@@ -55,6 +55,7 @@ jobs:
           key: testbed-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('tests/testbed/**/go.sum', 'tests/testbed/**/go.mod', 'tests/testbed/build.sh') }}
           restore-keys: testbed-${{ runner.os }}-${{ runner.arch }}-
       - run: make test-all
+      - run: make drill CLUSTER=new
       - run: make demo
 
   dist:

@@ -129,14 +129,15 @@
   sources: [https://github.com/projectcalico/calico/issues/7816, https://github.com/cilium/cilium/issues/31943]
 
 - id: C11
-  title: containerd has not noticed a new configuration
+  title: The runtime has not noticed a changed configuration
   levels: WARN, CRIT
   meaning: >-
     The first file in the folder of CNI configurations is not the one that containerd has loaded. Files that are moved there from
-    another folder are not noticed, and nothing is after the folder was deleted and created again.
+    another folder are not noticed, and nothing is after the folder was deleted and created again. With Docker, the last
+    configuration stays in use after its file is deleted.
   fix: >-
     Create and delete any file in the folder: then containerd loads it again. If the folder itself was deleted, restart containerd.
-    Running containers are not affected.
+    With Docker, restart the kubelet or cri-docker. Running containers are not affected.
   sources: [https://github.com/containerd/containerd/issues/6490, https://github.com/containerd/containerd/issues/11715]
 
 - id: C12

@@ -59,5 +59,11 @@ pub fn function() -> String {
     let filters = filters
         .map(|(name, filter)| case(name, "ListContainers", &field(1, &filter)))
         .concat();
-    format!("cri_request() {{\ncase $1 in\n{plain}{filters}esac\n}}\n")
+    // Only CRI-O lists images without this prefix. dockershim ignores a request without it.
+    let prefixed = case(
+        "RemovePrefixedImage",
+        "RemoveImage",
+        &field(1, &field(1, &[&b"sha256:"[..], &ID].concat())),
+    );
+    format!("cri_request() {{\ncase $1 in\n{plain}{filters}{prefixed}esac\n}}\n")
 }

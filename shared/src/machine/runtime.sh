@@ -73,10 +73,10 @@ cri() {
 			# shellcheck disable=SC2059 # The request is the format.
 			status=$(printf "$request" "$@" | curl -q -sS --max-time "${cri_seconds:-50}" --http2-prior-knowledge --noproxy '*' \
 				--unix-socket "$socket" -H content-type:application/grpc -H te:trailers --data-binary @- -D /dev/fd/4 \
-				"http://localhost/runtime.$api.$method" 4>&1 >&5)
+				"http://localhost/runtime.$api.$method" 4>&1 2>&1 >&5)
 		} 5>&1
-		# 12 is Unimplemented.
-		case $status in *'grpc-status: 0'*) return 0 ;; *'grpc-status: 12'*) ;; *) break ;; esac
+		# 12 is Unimplemented. The server then also resets the stream, and curl can lose the status (92).
+		case $?,$status in *'grpc-status: 0'*) return 0 ;; *'grpc-status: 12'* | 92,*) ;; *) break ;; esac
 	done
 	printf '%s\n' "${status##*grpc-message: }" >&2
 	return 1

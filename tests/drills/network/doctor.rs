@@ -36,12 +36,10 @@ fn restart_calico(site: &Site, setting: &str) {
 pub fn probe(site: &Site) {
     let probe = || site.incident("cni-purge doctor --probe --sudo", "");
     probe().expect(0).says_nothing_of("FAIL");
-    site.sh("w1", "sysctl -w net.ipv4.ip_forward=0");
+    site.sh("w1", "iptables -t mangle -A FORWARD -j DROP");
     site.broken("pods");
-    site.sh(
-        "w1",
-        &probe().expect(1).says("node w1: forwarding is off").hint("sysctl"),
-    );
+    probe().expect(1).says("node w1").says("-t mangle -A FORWARD -j DROP");
+    site.sh("w1", "iptables -t mangle -D FORWARD -j DROP");
 }
 
 pub fn moved_plugins(site: &Site) {

@@ -47,7 +47,7 @@ pub fn half_reset(site: &Site) {
         "w1",
         "kubeadm reset --force --cri-socket=unix:///run/containerd/containerd.sock; docker ps | grep k8s_kube-proxy",
     );
-    site.broken("pods");
+    site.broken("nodes");
     site.evacuate("w1 --reset --yes").expect(0);
     assert_reset(site, "w1");
     site.rejoin("w1");

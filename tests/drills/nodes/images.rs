@@ -12,12 +12,13 @@ systemd-run --unit=registry docker-registry serve /run/registry.yaml
 until curl -s 127.0.0.1:5000; do sleep 0.1; done
 for name in old mirrored plain base; do
     image=127.0.0.1:5000/$name:1
-    mkdir -p /run/$name; tar -cC /run $name | docker import - $image
+    echo $name >/run/$name; tar -cC /run $name | docker import - $image
     docker push $image; docker rmi $image; docker pull $image
 done
 docker tag 127.0.0.1:5000/mirrored:1 k8s.gcr.io/mirrored:1
 docker create 127.0.0.1:5000/plain:1 /none
 printf 'FROM 127.0.0.1:5000/base:1\nLABEL own=yes' | docker build -t built:1 -
+tar -cC /run registry.yaml | docker import -
 systemctl stop registry";
 
 /// After it has removed an image, crictl waits until the test deletes a file.

@@ -24,8 +24,11 @@ use crate::{
         machines::{Reached, look},
         parse,
     },
-    options::{Options, names_a_cluster},
+    options::Options,
 };
+
+/// Where kubectl connects to without a kubeconfig.
+const NO_KUBECONFIG: &str = "http://localhost:8080";
 
 /// The control plane nodes.
 pub struct Nodes {
@@ -46,14 +49,12 @@ impl Nodes {
     /// # Errors
     /// There is no `ssh`, or no kubeconfig and no `--ssh-host`.
     pub async fn open(options: &Options, ssh: &SshArgs, ui: &Ui) -> upkeep::Result<Self> {
-        let (connection, hosts) = (connect(options, ui).await, Hosts::new(ssh, ui)?);
-        let may_be_local: bool = hosts.this_node().is_some() && !names_a_cluster(&options.kube);
-        let connection = match connection {
-            Err(error) if ssh.ssh_hosts.is_empty() && !may_be_local => return Err(error),
+        let connection = match connect(options, ui).await {
+            Err(error) if ssh.ssh_hosts.is_empty() => return Err(error),
             connection => connection.map_err(|error| error.to_string()),
         };
         Ok(Self {
-            hosts,
+            hosts: Hosts::new(ssh, ui)?,
             named: ssh.ssh_hosts.iter().cloned().collect(),
             connection,
             limit: options.timeout,
@@ -104,7 +105,11 @@ impl Nodes {
     async fn add_this_node(&self) {
         const BELONGS: Script =
             Script::new(r#"cd /etc/kubernetes && [ -d pki/etcd ] && grep -qF "server: $(cat)" ./*.conf"#);
-        let server: &str = self.server().unwrap_or_default().trim_end_matches('/');
+        let server: &str = self
+            .server()
+            .unwrap_or_default()
+            .trim_end_matches('/')
+            .trim_start_matches(NO_KUBECONFIG);
         if let Some(host) = self.hosts.this_node()
             && host.succeed(BELONGS, server.as_bytes(), self.limit).await.is_ok()
         {
@@ -128,7 +133,7 @@ impl Nodes {
             }
             Err(reason) => {
                 facts.last_look = self.server().and_then(last_look::load);
-                if facts.last_look.is_none() {
+                if facts.last_look.is_none() && self.connection.is_ok() {
                     self.add_this_node().await;
                 }
                 let (nodes, hint) = self.without_api_server(facts.last_look.as_ref(), began);

@@ -74,7 +74,7 @@ remove_images() { # IDs
 		if has_crictl; then
 			crictl --timeout 120s rmi "$id"
 		else
-			cri RemoveImage "${id#sha256:}"
+			case $id in sha256:*) cri RemovePrefixedImage "${id#*:}" ;; *) cri RemoveImage "$id" ;; esac
 		fi 2>&1 >/dev/null | tail -n 1
 	done
 }

@@ -56,10 +56,12 @@ fn answer<T: Message + Default + DeserializeOwned>(text: &str) -> Result<T, Stri
 pub fn parse(output: &[u8]) -> Result<Images, String> {
     let ImageList { images } = answer(&text(output, "images"))?;
     let ContainerList { containers } = answer(&text(output, "containers"))?;
+    // Docker has these placeholders for an image without a name.
+    let real = |names: Vec<String>| names.into_iter().filter(|name| !name.starts_with("<none>")).collect();
     let image = |listed: Listed| Image {
         id: listed.id,
-        tags: listed.repo_tags,
-        digests: listed.repo_digests,
+        tags: real(listed.repo_tags),
+        digests: real(listed.repo_digests),
         size: listed.size,
         is_pinned: listed.pinned,
     };

@@ -55,9 +55,17 @@ write() {
 	cat >"$path" && chmod 644 "$path"
 }
 
+restart() { # the unit that serves the socket of the runtime
+	systemctl is-active "$1" || return 0
+	find_socket
+	$limit systemctl restart "$1" && await 30 answers
+}
+
+answers() { has_crictl || cri Version 2>/dev/null; }
+
 load() {
 	IFS= read -r configs
-	case $configs in restart\ *) $limit systemctl try-restart "${configs#* }"; return ;; esac
+	case $configs in restart\ *) restart "${configs#* }"; return ;; esac
 	IFS= read -r text
 	if read -r seconds; then sleep "$seconds"; fi
 	find_socket

@@ -170,6 +170,11 @@ pub fn is_known(message: &str) -> bool {
     known(message).is_some()
 }
 
+/// Whether the cause of an error is known, and gone.
+pub fn has_ended(context: &Context<'_>, error: &PodError) -> bool {
+    known(&error.message).is_some_and(|place| is_over(context, error, &KNOWN[place]))
+}
+
 /// How the plugin logs in to which an error belongs.
 fn identity<'a>(context: &Context<'a>, error: &PodError, known: &Known) -> Option<&'a Identity> {
     let mut identities = context.local(&error.node)?.identities.iter();

@@ -7,7 +7,7 @@ use upkeep::ui::{command, list};
 use super::{
     super::finding::{Finding, Level},
     context::{Context, Problem, report, version},
-    messages::{advice, is_known},
+    messages::{advice, has_ended, is_known},
 };
 use crate::facts::{CachedResult, Local, PodError};
 
@@ -43,7 +43,10 @@ pub fn damaged(context: &Context<'_>, findings: &mut Vec<Finding>) {
 /// C09: pods that kubelets try to stop again and again. Nodes with the same reason share a finding.
 pub fn stuck(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let mut by_node: BTreeMap<&str, Vec<&PodError>> = BTreeMap::new();
-    for error in context.pod_errors().filter(|error| error.is_stopping) {
+    for error in context
+        .pod_errors()
+        .filter(|error| error.is_stopping && !has_ended(context, error))
+    {
         by_node.entry(&error.node).or_default().push(error);
     }
     let removed = context.in_use().map(|entry| context.remedy(entry));

@@ -155,10 +155,14 @@ setting() {
 
 # The same as crictl reads. Of the configuration only the part for CNI: the rest can contain passwords.
 runtime_by_curl() {
-	text=$(cri_seconds=5 cri Version | base64) && [ "$text" ] || return
-	section criversion 'crictl version' "$text"
-	text=$(cri Status | tr -c ' -~' '\n' | grep -a -m 1 NetworkPluginNotReady) && section notready '' NetworkPluginNotReady
-	info=$(cri Status | tr -c ' -~' '\n' | sed -n 's/^.\{0,2\}\({"PluginDirs".*}\)$/{"cniconfig":\1}/p' | hide)
+	version=$(cri_seconds=5 cri Version | base64) && [ "$version" ] || return
+	text=$(cri Status | tr -c ' -~' '\n')
+	case $text in
+	'') return 1 ;;
+	*NetworkPluginNotReady*) section notready '' NetworkPluginNotReady ;;
+	esac
+	section criversion 'crictl version' "$version"
+	info=$(printf '%s\n' "$text" | sed -n 's/^.\{0,2\}\({"PluginDirs".*}\)$/{"cniconfig":\1}/p' | hide)
 	if [ "$info" ]; then section info 'crictl info' "$info"; fi
 	text=$(cri ListPodSandbox | base64)
 	section crisandboxes 'crictl pods' "$text"
