@@ -99,11 +99,12 @@ impl Site {
         );
         self.sh("cp3", "etcdctl compaction --physical $(etcdctl get large -w fields | sed -n 's/^.Revision. : //p'); etcdctl defrag");
         until("free space", || {
-            self.etcd("defrag cp1 cp2 --dry-run=client")
+            self.etcd("defrag --dry-run=client")
+                .expect(0)
                 .stdout
                 .matches("defragmented")
                 .count()
-                == 2
+                >= 2
         });
     }
 }

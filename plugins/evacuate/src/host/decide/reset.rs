@@ -200,7 +200,10 @@ impl Case<'_> {
         } else if machine.kubeadm.is_none() {
             ("its machine has no kubeadm", "install kubeadm there")
         } else if machine.socket.is_empty() {
-            ("its container runtime does not run", "start it there")
+            (
+                "its container runtime does not run",
+                "start it there; for another one, set --container-runtime-endpoint in /etc/default/kubelet",
+            )
         } else if machine.socket == DOCKERSHIM && machine.containers.is_none() {
             (
                 "Docker does not list its containers",
