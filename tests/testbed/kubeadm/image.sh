@@ -40,10 +40,12 @@ ln -sfnr "$done_folder" "$bin/host-$cluster"
 
 part=$done_folder.part
 root=$part/root
+# The path of a socket can have only 104 bytes.
+run=$(mktemp -d /tmp/upkeep-image.XXXXXX)
 containerd_pid=
 cleanup() {
 	[ -z "$containerd_pid" ] || { kill "$containerd_pid" && wait "$containerd_pid"; } 2>/dev/null || true
-	rm -rf "$part"
+	rm -rf "$part" "$run"
 }
 rm -rf "$part"
 mkdir -p "$part"
@@ -174,14 +176,13 @@ make_images() {
 
 # containerd unpacks the images once. Each host gets hard links to the result. Docker does that in a host: see bed.sh.
 unpack_images() {
-	local name ctr=("$bin/ctr" --address "$part/run/containerd.sock" --namespace k8s.io)
-	mkdir -p "$part/run"
-	printf 'version = 3\nroot = "%s/containerd"\nstate = "%s/run"\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime", "io.containerd.nri.v1.nri"]\n[grpc]\n  address = "%s/run/containerd.sock"\n[ttrpc]\n  address = "%s/run/containerd.sock.ttrpc"\n' \
-		"$part" "$part" "$part" "$part" >"$part/containerd.toml"
+	local name ctr=("$bin/ctr" --address "$run/containerd.sock" --namespace k8s.io)
+	printf 'version = 3\nroot = "%s/containerd"\nstate = "%s"\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime", "io.containerd.nri.v1.nri"]\n[grpc]\n  address = "%s/containerd.sock"\n[ttrpc]\n  address = "%s/containerd.sock.ttrpc"\n' \
+		"$part" "$run" "$run" "$run" >"$part/containerd.toml"
 	"$bin/containerd" --config "$part/containerd.toml" >"$part/containerd.log" 2>&1 &
 	containerd_pid=$!
 	for _ in {1..100}; do
-		[ ! -S "$part/run/containerd.sock" ] || break
+		[ ! -S "$run/containerd.sock" ] || break
 		sleep 0.1
 	done
 	for name in "$part"/images/*; do
@@ -191,7 +192,7 @@ unpack_images() {
 	kill "$containerd_pid"
 	wait "$containerd_pid" || true
 	containerd_pid=
-	rm -rf "$part"/{run,images,import.log,containerd.toml}
+	rm -rf "$part"/{images,import.log,containerd.toml}
 }
 
 make_root
@@ -201,5 +202,4 @@ make_images
 [ "$cluster" = old ] || unpack_images
 echo "$version" >"$part/version"
 mv "$part" "$done_folder"
-trap - EXIT
 say "  done in $((SECONDS - started)) s ($(du -sm "$done_folder" | cut -f1) MiB)"
