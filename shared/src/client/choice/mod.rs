@@ -124,6 +124,11 @@ fn override_user(user: &mut AuthInfo, args: &KubeArgs) {
         user.client_key_data = None;
     }
     if let Some(token) = args.token.as_ref().filter(|token| !token.0.is_empty()) {
+        // The API server would prefer a certificate. This is how cni-purge tests the token of a CNI plugin.
+        if args.client_certificate.is_some() && given_path(&args.client_certificate).is_none() {
+            (user.client_certificate, user.client_certificate_data) = (None, None);
+            (user.client_key, user.client_key_data) = (None, None);
+        }
         // kube-rs prefers the other credentials.
         *user = AuthInfo {
             token: Some(SecretString::from(token.0.clone())),
