@@ -102,6 +102,9 @@ pub fn legacy_rules(site: &Site) {
     restart_calico(site, "FELIX_IPTABLESBACKEND=Legacy");
     site.wait_rollout("daemonset/calico-node");
     site.broken("pods");
+    // Older pods still have their rules in both back ends.
+    site.admin("kubectl delete pods -l app=web");
+    site.cluster.wait_web();
     site.purge("doctor --probe --only=C30").expect(1).says("FAIL");
     site.run("cni-purge doctor --fix --yes --via=pod")
         .expect(1)

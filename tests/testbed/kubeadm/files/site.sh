@@ -12,7 +12,7 @@ state() {
 	md5sum --check /srv/site.md5
 }
 
-[ "$1" = start ] || exec diff /run/site.state <(state 2>&1 || :)
+[ "$1" = start ] || exec diff /run/site.state <(state || :)
 if [ ! -e /srv/site.md5 ]; then
 	install -Dt /opt/site /bin/busybox
 	echo mine | tee /etc/kubernetes/audit.yaml >/etc/cni/net.d/README
