@@ -157,13 +157,11 @@ setting() {
 runtime_by_curl() {
 	version=$(cri_seconds=5 cri Version | base64) && [ "$version" ] || return
 	text=$(cri Status | tr -c ' -~' '\n')
-	case $text in
-	'') return 1 ;;
-	*NetworkPluginNotReady*) section notready '' NetworkPluginNotReady ;;
-	esac
+	[ "$text" ] || return
 	section criversion 'crictl version' "$version"
 	info=$(printf '%s\n' "$text" | sed -n 's/^.\{0,2\}\({"PluginDirs".*}\)$/{"cniconfig":\1}/p' | hide)
 	if [ "$info" ]; then section info 'crictl info' "$info"; fi
+	case $text in *NetworkPluginNotReady*) section notready '' NetworkPluginNotReady ;; esac
 	text=$(cri ListPodSandbox | base64)
 	section crisandboxes 'crictl pods' "$text"
 	for id in $(printf '%s\n' "$text" | base64 -d | cri_ids); do
