@@ -78,8 +78,8 @@ impl Work<'_> {
     pub(super) async fn check_join(&self, scene: &Scene) -> Result<()> {
         let case = self.case(scene, &[]);
         let configuration = case.join_configuration(case.identified()?, &Saved::default(), "unused.0000000000000000");
-        let errors: Vec<u8> = self.act(scene, &["preflight", &configuration.to_string()], b"").await?;
-        case.check_preflight(&String::from_utf8_lossy(&errors))?;
+        let output: Vec<u8> = self.act(scene, &["preflight", &configuration.to_string()], b"").await?;
+        case.check_preflight(&String::from_utf8_lossy(&output))?;
         if scene.is_control_plane(self.options) {
             self.shared_keys(scene).await?;
         }

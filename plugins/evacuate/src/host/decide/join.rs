@@ -175,25 +175,32 @@ impl Case<'_> {
         Ok(())
     }
 
-    /// `errors` are those of kubeadm, as `NAME]: TEXT`. The reset frees ports and files.
-    pub fn check_preflight(&self, errors: &str) -> Result<()> {
-        let lasts = |name: &str| {
-            !["Port-", "FileAvailable-", "DirAvailable-"]
+    /// `output` is that of kubeadm, which ends with the failed checks, or with the discovery after them.
+    pub fn check_preflight(&self, output: &str) -> Result<()> {
+        let failed: Vec<(&str, &str)> = output
+            .lines()
+            .filter_map(|line| line.trim().strip_prefix("[ERROR ")?.split_once("]: "))
+            .collect();
+        let check = |name: &str, why: String| self.check(&mut Next::default(), name, why, "fix that on the node");
+        if failed.is_empty() && !output.contains("couldn't validate the identity of the API Server") {
+            let last: Option<&str> = output.lines().rfind(|line| !line.contains("--v=5"));
+            return check(
+                "Preflight",
+                format!(
+                    "the checks of kubeadm join did not finish: {}",
+                    last.unwrap_or("no output")
+                ),
+            );
+        }
+        let ends_with_reset = |name: &str| {
+            ["Port-", "FileAvailable-", "DirAvailable-"]
                 .iter()
                 .any(|start| name.starts_with(start))
         };
-        errors
-            .lines()
-            .filter_map(|line| line.split_once("]: "))
-            .filter(|(name, _)| lasts(name))
-            .try_for_each(|(name, text)| {
-                self.check(
-                    &mut Next::default(),
-                    name,
-                    format!("kubeadm join would fail: {text}"),
-                    "fix that on the node",
-                )
-            })
+        failed
+            .into_iter()
+            .filter(|(name, _)| !ends_with_reset(name))
+            .try_for_each(|(name, text)| check(name, format!("kubeadm join would fail: {text}")))
     }
 
     /// The file `discovery` is beside it.

@@ -290,3 +290,26 @@ fn an_unknown_pause_image_stops_the_prune() {
     .unwrap_err();
     assert_eq!(error.hints(), ["name it with --keep-image"]);
 }
+
+#[test]
+fn the_checks_of_kubeadm_have_to_finish() {
+    for (output, passes) in [
+        ("\t[ERROR Port-10250]: Port 10250 is in use", true),
+        (
+            "error execution phase preflight: couldn't validate the identity of the API Server: no cluster",
+            true,
+        ),
+        ("\t[ERROR FileExisting-conntrack]: conntrack not found", false),
+        ("[preflight] Running pre-flight checks", false),
+        ("nodeRegistration.name: Invalid value", false),
+        ("", false),
+    ] {
+        assert_eq!(
+            decide(&scene(3), &kubeadm(), Operation::Rejoin, |case| case
+                .check_preflight(output)
+                .is_ok()),
+            passes,
+            "{output}"
+        );
+    }
+}

@@ -51,10 +51,10 @@ reset() { # socket, the folder of etcd or nothing
 	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
 }
 
-# Prints what the checks of a join object to. With an empty kubeconfig for discovery, kubeadm ends after them.
+# Prints the result of the checks of a join. With an empty kubeconfig for discovery, kubeadm ends after them.
 preflight() { # the configuration
 	cd "$work" && printf '%s\n' "$1" >config && : >discovery || exit
-	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | sed -n 's/^[[:space:]]*\[ERROR //p'
+	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | tail -n 200
 }
 
 # The token is only in memory and in files below /run, never in the arguments of a program.
