@@ -17,7 +17,7 @@ join() { # name, files
 	} >"$joined/$1.sh"
 }
 
-join evacuate plugins/evacuate/src/host/machine/{read,act}.sh
+join evacuate plugins/evacuate/src/host/machine/{main,read,act}.sh
 join etcd-read plugins/etcd-status/src/gather/machines/read.sh
 join etcd-act plugins/etcd-status/src/act/node.sh
 join cni-gather shared/cni/src/gather/node/gather.sh

@@ -15,6 +15,7 @@ pub mod finding;
 pub mod input;
 pub mod lock;
 pub mod machine;
+pub mod maintenance;
 pub mod manual;
 pub mod node;
 pub mod output;

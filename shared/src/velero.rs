@@ -80,10 +80,9 @@ impl VeleroArgs {
         api.create(&dry_run, &backup)
             .await
             .map_err(|error| match status(&error).map(|status| status.code) {
-                Some(404) => Error::refused(format!(
-                    "Velero is not installed in namespace {namespace}; nothing was changed"
-                ))
-                .hint("install it, or name its namespace with --velero=NAMESPACE"),
+                Some(404) => Error::refused(format!("Velero is not installed in namespace {namespace}"))
+                    .unchanged()
+                    .hint("install it, or name its namespace with --velero=NAMESPACE"),
                 Some(403) => connection
                     .explain(&error)
                     .hint("ask for the Role kubectl-velero-backup"),

@@ -78,7 +78,8 @@ impl Bed {
         for host in hosts {
             fail(host, "flock", "-n 9", "[12]", HOLD);
         }
-        let mut both = [self.begin("--rescue"), self.begin("--rescue")];
+        // Only one can have the lock of the pod network.
+        let mut both = [self.begin("--rescue"), self.begin("--nodes-only")];
         wait_for("both commands to change the hosts", DEFAULT_TIMEOUT, || {
             for command in &mut both {
                 assert!(command.is_running(), "{}", command.said());
@@ -322,10 +323,8 @@ fn commands_and_the_api_server_end_at_any_time() {
     let both = bed.begin_two(&hosts);
     bed.cluster.apiserver().kill();
     hosts.into_iter().for_each(release);
-    let seen = both.map(|command| {
-        let seen = command.finish().expect(4);
-        seen.says("API objects were not deleted, because").text()
-    });
+    let seen = both.map(|command| command.finish().expect(4).text());
+    assert!(seen[0].contains("API objects were not deleted, because"), "{}", seen[0]);
     // The hosts could be the reason.
     assert!(
         seen.concat().contains("the API server was not ready without it"),

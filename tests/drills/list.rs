@@ -1,6 +1,6 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, network, nodes, objects, site::Site};
+use crate::{etcd, guard, locks, network, nodes, objects, site::Site};
 
 /// The two arguments of `bed.sh run`.
 pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
@@ -36,6 +36,9 @@ pub static DRILLS: &[Drill] = &[
     drill("on-the-node", ALL, etcd::local::as_root),
     drill("docker-runtimes", "old-single", nodes::docker::two_runtimes),
     drill("docker-half-reset", "old-single", nodes::docker::half_reset),
+    drill("locks", "three", locks::control_plane),
+    drill("other-machine", "three", locks::other_machine),
+    drill("kured", "new-three", locks::kured),
     drill("reboot-refusals", "new-three", nodes::reboot::refused),
     drill("reboot-stops", "new-three", nodes::reboot::stops),
     drill("reboot-all", "new-three", nodes::reboot::all),
@@ -61,6 +64,7 @@ pub static DRILLS: &[Drill] = &[
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("copied-pki", "three", etcd::recover::copied_pki).fails_on("old-three new-three"),
     drill("to-cilium", CALICO, network::cilium::moves).needs("cilium"),
+    drill("guard", "new-three", guard::every_command).needs("cilium"),
     drill("via-pod", "bare", network::via_pod::sees_the_same),
     drill("to-cilium-cut", "bare", network::cilium::interrupted).needs("cilium"),
     drill("remove-cilium", "bare", network::cilium::removal).needs("cilium"),

@@ -6,7 +6,9 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stdout, clippy::print_stderr)]
 
 mod etcd;
+mod guard;
 mod list;
+mod locks;
 mod network;
 mod nodes;
 mod objects;

@@ -22,7 +22,11 @@ const USERS: [(&str, &str, &str); 3] = [
         "node-pods evacuate-look evacuate-empty evacuate-lock evacuate-delete evacuate-dead-node \
         evacuate-reset evacuate-rejoin etcd-status-look etcd-status-exec",
     ),
-    ("cni-purge doctor", "doctor", "cni-purge node-pods cni-purge-fix"),
+    (
+        "cni-purge doctor",
+        "doctor",
+        "cni-purge node-pods cni-purge-fix evacuate-lock",
+    ),
     (
         "cni-purge",
         "purger",

@@ -286,3 +286,20 @@ fn data_are_in_no_command_line_and_no_environment() {
     assert!(seen.contains("sleep\x00602\x00") && seen.contains("BatchMode=yes\x00"));
     assert!(!seen.contains(&secret), "the data of a script are visible");
 }
+
+#[test]
+fn a_pinned_host_runs_nothing_on_another_machine() {
+    if !TestHosts::can_run() {
+        return;
+    }
+    let bed = TestHosts::start(1);
+    let (host, write) = (bed.host(1), Script::new("cat >>/tmp/written"));
+    let pinned: Host = connect(&parse(bed.flags()), host).pinned(&host.exec(&["cat", "/etc/machine-id"]).stdout);
+    wait(pinned.succeed(write, b"first", LIMIT)).unwrap();
+    host.exec(&["sh", "-c", "echo other >/etc/machine-id"]).expect(0);
+    assert!(matches!(
+        wait(pinned.run(write, b"second", LIMIT)),
+        Err(HostError::OtherMachine(_))
+    ));
+    assert_eq!(host.exec(&["cat", "/tmp/written"]).stdout, "first");
+}

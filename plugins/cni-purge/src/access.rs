@@ -10,9 +10,11 @@ use std::{
 use futures::future::join_all;
 use kube::ResourceExt as _;
 use upkeep::{
-    Error, Result,
+    Error, Exit, Result,
+    args::DryRun,
     client::{Agent, Connection, Limits, Options, connect_with},
     machine::runtime_conflict,
+    maintenance::{Maintenance, Permit},
     pods::NodePods,
     ssh::{Evidence, Host, HostError, Hosts, Pending, address},
     ui::{Ui, escape, human_duration, rerun},
@@ -87,13 +89,28 @@ impl Access {
         })
     }
 
-    /// For work that can start temporary pods. It has to read the nodes itself.
-    pub async fn with<T>(cli: &Cli, ui: &Ui, work: impl AsyncFnOnce(&mut Self) -> Result<T>) -> Result<T> {
-        let mut access = Self::open(cli, ui).await?;
-        match access.pods.clone().filter(|_| cli.via.is_pod() || cli.probe) {
-            Some(pods) => pods.around(ui, work(&mut access)).await,
-            None => work(&mut access).await,
+    /// Runs a command, and deletes its temporary pods. It has to read the nodes itself.
+    pub async fn with<T>(
+        cli: &Cli,
+        ui: &Ui,
+        work: impl AsyncFnOnce(&mut Self, &Maintenance) -> Result<T>,
+    ) -> Result<T> {
+        DryRun::warn(cli.removal.dry_run, ui);
+        let (mut access, mut run) = (Self::open(cli, ui).await?, Maintenance::new(ui, cli.removal.dry_run()));
+        (run.step_timeout, run.take_over) = ((cli.step_timeout, "--step-timeout"), cli.removal.take_over.clone());
+        run.failure = if cli.fix { Exit::Failed } else { Exit::Incomplete };
+        let result = run
+            .run(async {
+                if cli.via.is_pod() || cli.probe {
+                    run.listen().await;
+                }
+                work(&mut access, &run).await
+            })
+            .await;
+        if let Some(pods) = &access.pods {
+            pods.delete_all(ui).await;
         }
+        result
     }
 
     /// Replaces all that was read before.
@@ -141,11 +158,15 @@ impl Access {
         })
     }
 
-    /// The connection to a node.
+    /// The connection to the machine that was read.
     pub fn host(&self, node: &str) -> Option<Host> {
         let machine = self.machines.iter().find(|machine| machine.node == node)?;
-        let hosts = self.hosts.as_ref()?;
-        Some(hosts.host(&machine.node, &machine.address))
+        Some(
+            self.hosts
+                .as_ref()?
+                .host(&machine.node, &machine.address)
+                .pinned(&machine.local.as_ref().ok()?.machine_id),
+        )
     }
 
     /// The same for a node that has to be changed.
@@ -176,6 +197,11 @@ pub async fn read(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Access> {
     let mut access = Access::open(cli, ui).await?;
     access.read(cli, ui, catalogue).await?;
     Ok(access)
+}
+
+/// Excludes other removals, repairs and moves.
+pub async fn lock_network(permit: Permit<'_>, api: &Connection, ui: &Ui) -> Result<()> {
+    permit.lock_or_warn(evacuate::lease(api, "pod-network", ui)).await
 }
 
 /// A hint if the user may mean machines whose cluster does not exist any more. Otherwise empty.

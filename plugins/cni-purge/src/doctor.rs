@@ -37,6 +37,13 @@ pub struct Diagnosis {
     pub unread: Vec<Unread>,
 }
 
+impl Diagnosis {
+    /// The important facts that are unread.
+    pub fn gaps(&self) -> impl Iterator<Item = &Unread> {
+        self.unread.iter().filter(|gap| gap.level >= Level::Warn)
+    }
+}
+
 impl Doctor<'_> {
     pub async fn run(&self, access: &mut Access) -> Result<Exit> {
         let diagnosis = self.examine(access).await?;

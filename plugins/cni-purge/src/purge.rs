@@ -3,14 +3,13 @@
 pub mod installed;
 mod remove;
 
-use std::{cell::Cell, pin::pin, time::Duration};
-
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     backup::Backup,
-    signals::Signals,
+    maintenance::{Maintenance, Permit, Question},
+    output::Format,
     ui::{Ui, escape, list},
 };
 
@@ -31,7 +30,6 @@ use crate::{
 
 /// How many tools a warning names.
 const OWNERS: usize = 5;
-pub const CONTINUE: &str = "re-run the same command to continue";
 
 /// Removes a CNI, or shows what a removal would do.
 ///
@@ -39,18 +37,32 @@ pub const CONTINUE: &str = "re-run the same command to continue";
 /// An unknown name,  no access, or a refusal. Later failures are reported, and become the exit code.
 pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Option<Mode>) -> Result<Exit> {
     let (target, mode) = wanted(cli, catalogue, cni, mode)?;
-    DryRun::warn(cli.removal.dry_run, ui);
-    let mut access = access::read(cli, ui, catalogue).await?;
+    Access::with(cli, ui, async |access, run| {
+        access.read(cli, ui, catalogue).await?;
+        remove(cli, ui, catalogue, (&target, mode), access, run).await
+    })
+    .await
+}
+
+/// The same after the nodes were read. As the last part of a move, it prints no document and makes no Velero backup.
+pub async fn remove(
+    cli: &Cli,
+    ui: &Ui,
+    catalogue: &Catalogue,
+    (target, mode): (&Target<'_>, Mode),
+    access: &mut Access,
+    run: &Maintenance,
+) -> Result<Exit> {
     let title = &target.entry.title;
     let hint = access::without_cluster(cli);
     refuse(title, unread_cluster(&access.cluster)).map_err(|error| error.hint(hint))?;
     if mode != Mode::Uninstall {
-        refuse(title, cluster_refusals(&access.cluster, &target))?;
+        refuse(title, cluster_refusals(&access.cluster, target))?;
     }
     let removal = Removal {
         catalogue,
         cluster: &access.cluster,
-        target: &target,
+        target,
         mode,
     };
     // The nodes that are not chosen may still need them.
@@ -62,7 +74,8 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Opt
     let mut preview = Preview::new(&removal, &access.machines, objects.as_ref());
     let installed = match (connection, &mut objects) {
         (Some(connection), Some(objects)) if mode == Mode::Uninstall => {
-            let installed = Installed::read(cli, connection, &removal, &access.machines, &preview, objects).await?;
+            let installed =
+                Installed::read(cli, connection, &removal, &access.machines, &preview, objects, false).await?;
             preview.objects = objects.names();
             preview.uninstall = Some(installed.preview(ui, &preview).await?);
             Some(installed)
@@ -75,12 +88,20 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Opt
         .iter_mut()
         .filter_map(|machine| machine.local.as_mut().ok())
     {
-        *local = Local::default();
+        *local = Local {
+            machine_id: std::mem::take(&mut local.machine_id),
+            ..Local::default()
+        };
     }
     let run = Run {
         cli,
         ui,
-        access: &access,
+        access,
+        maintenance: run,
+        format: cli
+            .output
+            .filter(|_| cli.removal.replace_with.is_none())
+            .unwrap_or_default(),
         removal: &removal,
         preview: &preview,
         installed: installed.as_ref(),
@@ -122,14 +143,17 @@ pub fn refuse(title: &str, refusals: Vec<Refusal>) -> Result<()> {
 }
 
 fn refused(title: &str) -> Error {
-    Error::refused(format!("refused to remove {title}; nothing was changed"))
+    Error::refused(format!("refused to remove {title}")).unchanged()
 }
 
 /// A removal after everything was read.
+#[derive(Clone, Copy)]
 pub struct Run<'a> {
     cli: &'a Cli,
     ui: &'a Ui,
     access: &'a Access,
+    maintenance: &'a Maintenance,
+    format: Format,
     removal: &'a Removal<'a>,
     preview: &'a Preview,
     installed: Option<&'a Installed<'a>>,
@@ -138,7 +162,7 @@ pub struct Run<'a> {
 impl Run<'_> {
     async fn execute(&self, objects: Option<&Objects>) -> Result<Exit> {
         let (ui, preview, dry_run) = (self.ui, self.preview, self.cli.removal.dry_run());
-        let format = self.cli.output.unwrap_or_default();
+        let format = self.format;
         if preview.nodes.is_empty() && !preview.refused.is_empty() {
             return self.not_started(self.all_refuse());
         }
@@ -170,41 +194,36 @@ impl Run<'_> {
                 }
             };
         }
-        let velero = match self.velero().await {
-            Ok(velero) => velero,
-            Err(error) => return self.not_started(error),
-        };
-        if dry_run != DryRun::None {
-            if format.is_document() {
+        let (permit, backup) = match self.begin().await {
+            Ok(Some(begun)) => begun,
+            Ok(None) if format.is_document() => {
                 return render::document::show(ui, format, dry_run, preview, &Report::default(), Exit::Done);
             }
-            render::commands::show(ui, preview);
-            ui.status("nothing was changed (dry run)");
-            return Ok(Exit::Done);
-        }
-        let backup = match self.confirmed().await {
-            Ok(backup) => backup,
+            Ok(None) => {
+                render::commands::show(ui, preview);
+                ui.status("nothing was changed (dry run)");
+                return Ok(Exit::Done);
+            }
             Err(error) => return self.not_started(error),
         };
-        if let Some(velero) = velero
-            && let Err(error) = velero.run(ui).await
-        {
-            return self.not_started(error);
-        }
-        let signal = Cell::new(None);
+        permit.step().await?;
+        permit.finishing(self.change(permit, objects, &backup)).await
+    }
+
+    /// It reports also after a signal.
+    async fn change(&self, permit: Permit<'_>, objects: Option<&Objects>, backup: &Backup) -> Result<Exit> {
+        let (
+            Self {
+                ui, preview, format, ..
+            },
+            signal,
+        ) = (*self, permit.signal());
         if let Some(installed) = self.installed
-            && let Err(error) = installed.empty_nodes(self, &backup, &signal).await
+            && let Err(error) = installed.empty_nodes(self, backup, permit).await
         {
             return self.not_started(error);
         }
-        let Some(report) = self
-            .until_interrupted(&signal, self.remove(objects, &backup, &signal))
-            .await
-        else {
-            let text = "interrupted; nodes finish their current step without a connection";
-            let error = Error::new(signal.get().unwrap_or(Exit::Interrupted), text);
-            return Err(error.hint(CONTINUE));
-        };
+        let report = self.remove(objects, backup, permit).await;
         let restored = match self.installed {
             Some(installed) => installed.restore(self, report.exit(preview, signal.get())).await,
             None => Ok(()),
@@ -214,51 +233,61 @@ impl Run<'_> {
             .map_or_else(Error::exit, |()| report.exit(preview, signal.get()));
         render::report::end(ui, preview, &report);
         if format.is_document() {
-            render::document::show(ui, format, dry_run, preview, &report, exit)?;
+            render::document::show(ui, format, DryRun::None, preview, &report, exit)?;
         }
-        match signal.get() {
-            Some(signal) => Err(Error::new(signal, "interrupted").hint(CONTINUE)),
-            None => restored.map(|()| exit),
-        }
+        permit.check().await.and(restored).map(|()| exit)
     }
 
-    async fn velero(&self) -> Result<Option<upkeep::velero::Planned<'_>>> {
-        let Some(connection) = &self.access.connection else {
-            return Ok(None);
+    /// The question, the lock, the last check, and the backups. Nothing in a dry run.
+    async fn begin(&self) -> Result<Option<(Permit<'_>, Backup)>> {
+        let (
+            Self {
+                cli,
+                ui,
+                preview,
+                maintenance,
+                ..
+            },
+            api,
+        ) = (*self, self.access.connection.as_ref());
+        let velero = match api.filter(|_| cli.removal.replace_with.is_none()) {
+            Some(api) => cli.removal.velero.plan(api, &preview.namespaces(), ui).await?,
+            None => None,
         };
-        self.cli
-            .removal
-            .velero
-            .plan(connection, &self.preview.namespaces(), self.ui)
-            .await
-    }
-
-    /// Creates the folder for the backup, asks the user, and makes the last check.
-    async fn confirmed(&self) -> Result<Backup> {
-        let flag = match self.preview.mode {
-            Mode::Uninstall => format!("the removal of {}", self.preview.title),
+        let flag = match preview.mode {
+            Mode::Uninstall => format!("the removal of {}", preview.title),
             mode => format!("--{}", mode.name()),
         };
-        let asks = self.ui.must_confirm(self.cli.removal.yes, &flag)?;
-        let cluster = match &self.access.connection {
-            Some(connection) => connection.cluster_uid().await,
+        let question = Question::new(
+            &flag,
+            escape(&preview.question()),
+            cli.removal.yes || maintenance.has_begun(),
+        );
+        let Some(permit) = maintenance.begin([question]).await? else {
+            return Ok(None);
+        };
+        let cluster = match api {
+            Some(api) => api.cluster_uid().await,
             None => "no-cluster".to_owned(),
         };
-        // Evicted pods get their own folder, so that their restore does not install the CNI. Its name has a later second.
-        let backup = Backup::new("cni-purge", &cluster, Timestamp::now() - Duration::from_secs(1))?;
+        let backup = Backup::new("cni-purge", &cluster, Timestamp::now())?;
         backup.prepare().map_err(|error| error.with_exit(Exit::Refused))?;
-        if asks {
-            self.ui.confirm_or_cancel(&escape(&self.preview.question()))?;
+        // Scripts clean single nodes side by side. The locks of the hosts are enough for that.
+        if let Some(api) = api.filter(|_| preview.mode != Mode::NodesOnly && cli.nodes.is_empty()) {
+            access::lock_network(permit, api, ui).await?;
         }
         if let Some(installed) = self.installed {
             installed.prove_del(self).await?;
         }
-        Ok(backup)
+        if let Some(velero) = velero {
+            velero.run(ui).await?;
+        }
+        Ok(Some((permit, backup)))
     }
 
     /// Ends the run before nodes are cleaned. A document shows what it would have removed.
     fn not_started(&self, error: Error) -> Result<Exit> {
-        let (format, dry_run) = (self.cli.output.unwrap_or_default(), self.cli.removal.dry_run());
+        let (format, dry_run) = (self.format, self.cli.removal.dry_run());
         if format.is_document() {
             let report = Report::default();
             render::document::show(self.ui, format, dry_run, self.preview, &report, error.exit())?;
@@ -293,24 +322,6 @@ impl Run<'_> {
             self.ui.warning(&format!(
                 "according to its API objects, {owners} installed {title}: uninstall it there too, or it can come back"
             ));
-        }
-    }
-
-    /// Does the work. After the first signal, it begins no new step on nodes. After the second, this returns nothing at
-    /// once: nodes finish their current step without a connection.
-    async fn until_interrupted<T>(&self, signal: &Cell<Option<Exit>>, work: impl Future<Output = T>) -> Option<T> {
-        let mut signals = Signals::new();
-        let mut work = pin!(work);
-        loop {
-            tokio::select! {
-                done = &mut work => return Some(done),
-                exit = signals.next() => {
-                    if signal.replace(Some(exit)).is_some() {
-                        return None;
-                    }
-                    self.ui.status("interrupted: finishing what has begun; interrupt again to exit now");
-                }
-            }
         }
     }
 }

@@ -35,8 +35,8 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         Wanted::Doctor => {
             let catalogue = &catalogue(cli)?;
             let doctor = Doctor { cli, ui, catalogue };
-            Access::with(cli, ui, async |access| match cli.fix {
-                true => Box::pin(fix::run(doctor, access)).await,
+            Access::with(cli, ui, async |access, run| match cli.fix {
+                true => Box::pin(fix::run(doctor, access, run)).await,
                 false => doctor.run(access).await,
             })
             .await
@@ -65,7 +65,7 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
         let error = Error::usage(format!("unknown CNI {name:?}")).hint(cli.guess(name, &[], &catalogue));
         return Err(error.hint("'kubectl cni-purge explain' lists all CNIs"));
     }
-    let (cluster, machines) = Access::with(cli, ui, async |access| {
+    let (cluster, machines) = Access::with(cli, ui, async |access, _| {
         access.read(cli, ui, &catalogue).await?;
         Ok((take(&mut access.cluster), take(&mut access.machines)))
     })

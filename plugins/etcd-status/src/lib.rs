@@ -24,7 +24,7 @@ use clap::CommandFactory as _;
 pub use self::{
     access::Access,
     act::{
-        operate,
+        control_plane_lock, operate, operate_within,
         snapshot::{save as save_snapshot, verify as verify_snapshot},
         usage,
     },

@@ -33,7 +33,7 @@ pub fn check_refusals(ui: &Ui, options: &Options, preview: &Preview) -> Result<(
         return Ok(());
     }
     let causes = refusals.iter().map(|finding| render::sentence(finding));
-    let mut error = causes.fold(Error::refused(refused_sentence(preview)), Error::caused_by);
+    let mut error = causes.fold(refused(preview), Error::caused_by);
     // If the control plane may be cut off, --powered-off is not enough, so it is not suggested.
     let believed = !refusals.iter().any(|f| f.id == CUT_OFF);
     if options.powered_off == PoweredOff::Ask && believed && !ui.is_stdin_tty() {
@@ -47,8 +47,8 @@ pub fn check_refusals(ui: &Ui, options: &Options, preview: &Preview) -> Result<(
     }
 }
 
-pub fn refused_sentence(preview: &Preview) -> String {
-    format!("refused to evacuate {}; nothing was changed", preview.nodes.join(", "))
+pub fn refused(preview: &Preview) -> Error {
+    Error::refused(format!("refused to evacuate {}", preview.nodes.join(", "))).unchanged()
 }
 
 /// Checks that backups can be written, if the run deletes objects that nothing re-creates.
@@ -62,7 +62,7 @@ pub async fn place_to_save(options: &Options, preview: &Preview, saving: &RunBac
     let Err(error) = saving.prepare().await else {
         return Ok(());
     };
-    let refused = Error::refused(refused_sentence(preview)).caused_by(&error);
+    let refused = refused(preview).caused_by(&error);
     let refused = error.causes().iter().fold(refused, Error::caused_by);
     Err(error.hints().iter().fold(refused, Error::hint))
 }
@@ -134,8 +134,8 @@ const MAY_RUN: &str = "if the machine may still run, re-run with --powered-off=f
 fn is_off(ui: &Ui, fence: &Fence) -> Result<()> {
     let Fence { node, pods, .. } = fence;
     if !ui.is_stdin_tty() {
-        let why = format!("refused to evacuate {node}, because it may still run its pods; nothing was changed");
-        return Err(unconfirmed(Error::refused(why), fence));
+        let why = format!("refused to evacuate {node}, because it may still run its pods");
+        return Err(unconfirmed(Error::refused(why).unchanged(), fence));
     }
     ui.paragraph(&format!(
         "If the machine of node/{node} is powered off, evacuate can remove {} from it and detach its volumes. If it is only \
@@ -145,9 +145,7 @@ fn is_off(ui: &Ui, fence: &Fence) -> Result<()> {
     if ui.confirm_by_name("Type the node name to confirm that its machine is powered off", node)? {
         return Ok(());
     }
-    let error = Error::refused(format!(
-        "evacuation is cancelled, because the answer was not {node:?}; nothing was changed"
-    ));
+    let error = Error::refused(format!("evacuation is cancelled, because the answer was not {node:?}")).unchanged();
     // The node of a machine that may still run is never deleted.
     Err(if fence.delete { error } else { error.hint(MAY_RUN) })
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::StreamExt as _;
 use upkeep::{
-    Error, Exit, Result,
+    Exit, Result,
     args::DryRun,
     error::describe,
     report::{Finding, ObjRef, Severity},
@@ -42,7 +42,7 @@ pub async fn show(ui: &Ui, settings: &Settings, facts: &Facts, preview: &Preview
         Ok(()) => confirm::place_to_save(options, preview, &driver.saving).await.err(),
         Err(full) if is_document => Some(full),
         // The preview has already shown the reasons.
-        Err(_) => Some(Error::refused(confirm::refused_sentence(preview))),
+        Err(_) => Some(confirm::refused(preview)),
     };
     if refused.is_none() && !is_document {
         note_announcements(ui, options);

@@ -37,7 +37,7 @@ pub use upkeep::args::DryRun;
 use upkeep::{Exit, Result, client::Connection, lock::Identity, ui::Ui};
 
 pub use self::{
-    drive::Then,
+    drive::{Then, lease::lease},
     engine::states::NodeState,
     plan::{NodeResult, Plan, Run, plan},
     roll::Roll,

@@ -76,7 +76,7 @@ pub struct NodeResult {
 /// A node does not exist, the API server does not respond or refuses the cordon, or permissions are missing.
 pub async fn plan(connection: &Connection, options: Options, ui: &Ui) -> Result<Plan> {
     let time = Time::new(options.timeout);
-    Plan::make(connection, options, None, time, ui).await
+    Plan::make(connection, options, None, &Identity::current(), time, ui).await
 }
 
 impl Plan {
@@ -84,6 +84,7 @@ impl Plan {
         connection: &Connection,
         options: Options,
         choose: Option<ChoosePods<'_>>,
+        me: &Identity,
         time: Time,
         ui: &Ui,
     ) -> Result<Self> {
@@ -92,9 +93,9 @@ impl Plan {
             return Err(Error::usage("these options restore nodes, so there is nothing to plan"));
         }
         act_as(connection.agent.name);
-        let me = Identity::current();
+
         // managedFields show who has cordoned a node.
-        let locks = Locks::new(&connection.with_managed_fields().client, &me, &options.take_over);
+        let locks = Locks::new(&connection.with_managed_fields().client, me, &options.take_over);
         let read = gathered(ui, connection, &options, &locks);
         let (facts, support) = time.within(READING, read).await?;
         let verb = match support {

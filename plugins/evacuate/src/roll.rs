@@ -1,6 +1,6 @@
 //! Works on nodes batch by batch: cordon, empty, the step of the caller, restore. The first failure ends it.
 
-use std::{collections::BTreeMap, rc::Rc};
+use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 
 use futures::{
     FutureExt as _, StreamExt as _,
@@ -9,7 +9,14 @@ use futures::{
 };
 use k8s_openapi::api::core::v1 as core;
 use kube::{ResourceExt as _, api::ListParams};
-use upkeep::{Error, Exit, Result, args::DryRun, client::Connection, report::ObjRef, signals::Signals, ui::Ui};
+use upkeep::{
+    Error, Exit, Result,
+    client::Connection,
+    lock::Identity,
+    maintenance::{Maintenance, Permit},
+    report::ObjRef,
+    ui::Ui,
+};
 
 use crate::{
     drive::Then,
@@ -42,12 +49,12 @@ impl Roll<'_> {
     /// # Errors
     /// As [`crate::plan()`].
     pub async fn plan(&self, ui: &Ui) -> Result<Plan> {
-        self.plan_for(self.options.clone(), ui).await
+        self.plan_for(self.options.clone(), &Identity::current(), ui).await
     }
 
-    async fn plan_for(&self, options: Options, ui: &Ui) -> Result<Plan> {
+    async fn plan_for(&self, options: Options, me: &Identity, ui: &Ui) -> Result<Plan> {
         let time = Time::new(options.timeout);
-        Plan::make(self.connection, options, self.pods, time, ui).await
+        Plan::make(self.connection, options, self.pods, me, time, ui).await
     }
 
     /// Runs `step` for each node when it is empty. After a failure, its batch stays cordoned, and no other begins.
@@ -59,24 +66,63 @@ impl Roll<'_> {
         if self.options.selector.is_some() {
             return Err(Error::usage("a roll needs the names of its nodes, not a selector"));
         }
-        if self.options.dry_run != DryRun::None {
-            return self.plan(ui).await?.run(ui, None).await;
-        }
+        let run = Maintenance::new(ui, self.options.dry_run);
+        let work = async {
+            Ok(match run.begin(None).await? {
+                Some(permit) => permit.finishing(self.all_batches(permit, ui, step)).await,
+                None => self.plan(ui).await?.run(ui, None).await,
+            })
+        };
+        run.run(work).await?
+    }
+
+    /// As [`Roll::run`], as a part of a command. `unfinished` is its error if a node does not become empty.
+    ///
+    /// # Errors
+    /// Also that of a step.
+    pub async fn try_run(
+        &self,
+        permit: Permit<'_>,
+        ui: &Ui,
+        unfinished: &str,
+        step: impl AsyncFn(&str) -> Result<()>,
+    ) -> Result<()> {
+        let failure: RefCell<Option<Error>> = RefCell::default();
+        let step = async |node: &str| {
+            step(node).await.map_err(|error| {
+                failure.replace(Some(error)).inspect(|other| ui.error(other));
+                String::new()
+            })
+        };
+        let exit: Exit = Box::pin(self.all_batches(permit, ui, step)).await?.exit;
+        failure
+            .take()
+            .or((exit != Exit::Done).then(|| Error::new(exit, unfinished)))
+            .map_or(Ok(()), Err)
+    }
+
+    async fn all_batches(&self, permit: Permit<'_>, ui: &Ui, step: impl AsyncFn(&str) -> StepResult) -> Result<Run> {
         let mut whole = Run {
             exit: Exit::Done,
             nodes: Vec::new(),
         };
-        // The engine sees only the signals that arrive while it runs.
-        let mut signals = Signals::new();
+
         for options in self.batches(&self.evacuated().await?) {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
-            let plan = self.plan_for(options, ui).await?;
+            let plan = self.plan_for(options, permit.identity(), ui).await?;
             plan.confirm_part(ui).await?;
-            if let Some(exit) = signals.next().now_or_never() {
-                return Ok(Run { exit, ..whole });
+            if let Err(error) = permit.check().await {
+                return Ok(Run {
+                    exit: error.exit(),
+                    ..whole
+                });
             }
-            let run = with_step(plan, ui, &step).await?;
+            // The engine has surges to undo.
+            let run = permit.finishing(with_step(plan, ui, &step)).await?;
+            if run.exit != Exit::Refused {
+                permit.mark_begun();
+            }
             whole.nodes.extend(run.nodes);
             whole.exit = run.exit;
             if run.exit != Exit::Done {
@@ -87,7 +133,7 @@ impl Roll<'_> {
             }
         }
         Ok(Run {
-            exit: signals.next().now_or_never().unwrap_or(whole.exit),
+            exit: permit.signal().get().unwrap_or(whole.exit),
             ..whole
         })
     }

@@ -5,6 +5,7 @@ use upkeep::{
     Exit, Result,
     args::DryRun,
     client::{Agent, connect, log_to_stderr},
+    lock::Identity,
     ui::Ui,
 };
 
@@ -40,7 +41,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         return Box::pin(crate::host::run(&connection, &options, &host, time, ui)).await;
     }
     let format = options.format;
-    let mut plan = Plan::make(&connection, options, None, time, ui).await?;
+    let mut plan = Plan::make(&connection, options, None, &Identity::current(), time, ui).await?;
     if plan.is_empty() {
         ui.status("No resources found");
         document::of_preview(&Preview::default(), "none", "done", Exit::Done).print(ui, format)?;

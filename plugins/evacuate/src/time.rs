@@ -8,7 +8,7 @@ use upkeep::{Error, Exit, Result};
 use crate::engine::event::Millis;
 
 /// The end of the phase before the preview, for the message about `--timeout`.
-pub const READING: &str = "the cluster was read; nothing was changed";
+pub const READING: &str = "the cluster was read";
 /// The same for a dry run.
 pub const DRY_RUN: &str = "the dry run ended; nothing was changed";
 /// The same for `--velero`.
@@ -41,6 +41,7 @@ impl Time {
     /// Limits work that comes before the first change. `what` completes "--timeout expired before ...".
     pub async fn within<T>(&self, what: &str, work: impl Future<Output = Result<T>>) -> Result<T> {
         let done = tokio::time::timeout(self.left(), work).await;
-        done.map_err(|_| Error::new(Exit::Deadline, format!("--timeout expired before {what}")))?
+        let error = Error::new(Exit::Deadline, format!("--timeout expired before {what}"));
+        done.map_err(|_| if what == READING { error.unchanged() } else { error })?
     }
 }

@@ -13,6 +13,10 @@ mod owner;
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::{
+    collections::BTreeSet,
+    sync::{Mutex, PoisonError},
+};
 
 use jiff::Timestamp;
 use serde::Serialize;
@@ -45,7 +49,13 @@ impl Backup {
     pub fn new(plugin: &str, cluster: &str, began: Timestamp) -> Result<Self> {
         let time = began.strftime("%Y-%m-%dT%H-%M-%SZ").to_string();
         let run = format!("{time}-{}", std::process::id());
-        let folder = root()?.join(plugin).join(file_name(cluster)).join(run);
+        let mut folder = root()?.join(plugin).join(file_name(cluster)).join(&run);
+        // Each part of a run has its own folder, so that the restore of evicted pods installs no CNI.
+        static GIVEN: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+        let mut given = GIVEN.lock().unwrap_or_else(PoisonError::into_inner);
+        while !given.insert(folder.clone()) {
+            folder.set_file_name(format!("{run}-{}", given.len()));
+        }
         Ok(Self {
             folder,
             saved: AtomicUsize::new(0),
@@ -203,7 +213,8 @@ pub fn read_file(path: &Path) -> Result<String> {
 }
 
 fn distrusted(why: &str) -> Error {
-    Error::refused(format!("refused to restore: {why}; nothing was changed"))
+    Error::refused(format!("refused to restore: {why}"))
+        .unchanged()
         .hint("check the files, then copy them to a folder that only you can write to, and restore that folder")
 }
 

@@ -27,6 +27,8 @@ pub struct Error {
     headline: String,
     causes: Vec<String>,
     hints: Vec<String>,
+    /// Whether the headline ends with [`UNCHANGED`].
+    is_unchanged: bool,
 }
 
 impl Error {
@@ -42,6 +44,7 @@ impl Error {
             headline: headline.into(),
             causes: Vec::new(),
             hints: Vec::new(),
+            is_unchanged: false,
         }
     }
 
@@ -82,6 +85,24 @@ impl Error {
     /// Changes only the sentence.
     pub fn reworded(mut self, change: impl FnOnce(String) -> String) -> Self {
         self.headline = format!("{PREFIX}{}", change(self.to_string()));
+        self.is_unchanged = false;
+        self
+    }
+
+    /// Says that nothing was changed. [`Maintenance`](crate::maintenance::Maintenance) withdraws that after a step.
+    pub fn unchanged(self) -> Self {
+        let error: Self = self.after_changes();
+        Self {
+            headline: error.headline + UNCHANGED,
+            is_unchanged: true,
+            ..error
+        }
+    }
+
+    pub(crate) fn after_changes(mut self) -> Self {
+        if std::mem::take(&mut self.is_unchanged) {
+            self.headline.truncate(self.headline.len() - UNCHANGED.len());
+        }
         self
     }
 
@@ -113,6 +134,7 @@ impl Error {
 }
 
 const PREFIX: &str = "error: ";
+const UNCHANGED: &str = "; nothing was changed";
 
 /// The sentence without `error: `, for use inside another message.
 impl fmt::Display for Error {

@@ -5,6 +5,14 @@ fail() { printf '%s\n' "$1" >&2; exit 1; }
 # The rest of the function also runs if the connection ends.
 to_the_end() { trap '' HUP INT TERM PIPE; }
 
+# lock_host SECONDS FILE: excludes the steps of all plugins, also those of a killed run. Version 0.3.0 of the caller locks only
+# FILE. apply.sh has a result in the other one.
+lock_host() {
+	(umask 077 && : >>"$2" && : >>/run/kubectl-upkeep.lock) && exec 9>>"$2" 7>>/run/kubectl-upkeep.lock || exit
+	command -v flock >/dev/null || fail 'flock has to work on the machine'
+	flock -w "$1" 9 && flock -w "$1" 7
+}
+
 # with_words FUNCTION: calls it with the words of `Host::call`, which are a number and so many lines.
 with_words() {
 	read -r count
@@ -25,14 +33,11 @@ saver() {
 	echo "$1-$2-save"
 }
 
-# As the kubelet reads it.
-machine_id() { cat /etc/machine-id 2>/dev/null || cat /var/lib/dbus/machine-id; }
-
 # read_machine [SOCKET]: the sections of `Machine`. The argument is that of find_socket.
 read_machine() {
 	section clock '' "$(date +%s)"
 	section user '' "$(id -u)"
-	section machine '' "$(machine_id)"
+	section machine '' "$(cat /etc/machine-id || cat /var/lib/dbus/machine-id)"
 	for fact in boot:random/boot_id hostname:hostname kernel:osrelease; do
 		read -r text <"/proc/sys/kernel/${fact#*:}" && section "${fact%:*}" '' "$text"
 	done

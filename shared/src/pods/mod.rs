@@ -23,11 +23,11 @@ use tokio::{sync::Mutex, time::timeout};
 pub use self::args::{Via, ViaArgs};
 use crate::{
     Error, Result,
-    args::KubeArgs,
+    args::{DryRun, KubeArgs},
     client::Connection,
     error::status,
     lock::Identity,
-    signals::Signals,
+    maintenance::Maintenance,
     ui::{Ui, command},
 };
 
@@ -75,11 +75,13 @@ impl NodePods {
     /// # Errors
     /// That of the work, or the signal.
     pub async fn around<T>(&self, ui: &Ui, work: impl Future<Output = Result<T>>) -> Result<T> {
-        let mut signals = Signals::new();
-        let result = tokio::select! {
-            result = Box::pin(work) => result,
-            exit = signals.next() => Err(Error::new(exit, "interrupted")),
-        };
+        let run = Maintenance::new(ui, DryRun::None);
+        let result = run
+            .run(async {
+                run.listen().await;
+                work.await
+            })
+            .await;
         self.delete_all(ui).await;
         result
     }

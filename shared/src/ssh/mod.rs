@@ -18,6 +18,7 @@ mod frame;
 mod local;
 mod meaning;
 mod pending;
+mod pin;
 mod pod;
 mod run;
 mod sections;
@@ -53,6 +54,8 @@ const PARALLEL: usize = 32;
 pub struct Script {
     body: &'static str,
     has_functions: bool,
+    /// See [`Host::pinned`].
+    is_pinned: bool,
 }
 
 impl Script {
@@ -64,6 +67,7 @@ impl Script {
         Self {
             body: text,
             has_functions: false,
+            is_pinned: false,
         }
     }
 
@@ -72,6 +76,7 @@ impl Script {
         Self {
             body: text,
             has_functions: true,
+            is_pinned: false,
         }
     }
 
@@ -82,7 +87,7 @@ impl Script {
         } else {
             ""
         };
-        [functions, self.body].concat()
+        [if self.is_pinned { pin::CHECK } else { "" }, functions, self.body].concat()
     }
 }
 
@@ -179,6 +184,7 @@ impl Hosts {
             node: node.to_owned(),
             address: address.to_owned(),
             once: false,
+            machine_id: None,
             is_local: self.is_local(node, address),
         }
     }
@@ -193,6 +199,8 @@ pub struct Host {
     /// See [`Host::once`].
     once: bool,
     is_local: bool,
+    /// See [`Host::pinned`].
+    machine_id: Option<String>,
 }
 
 impl Host {

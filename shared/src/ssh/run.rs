@@ -50,6 +50,18 @@ impl Host {
     /// Everything except an exit code of the script. After [`HostError::Lost`], [`HostError::TimedOut`] and
     /// [`HostError::TooLarge`], a part of the script may have run.
     pub async fn run(&self, script: Script, stdin: &[u8], limit: Duration) -> Result<Output, HostError> {
+        match &self.machine_id {
+            Some(id) => self.run_pinned(id, script, stdin, limit).await,
+            None => self.run_anywhere(script, stdin, limit).await,
+        }
+    }
+
+    pub(super) async fn run_anywhere(
+        &self,
+        script: Script,
+        stdin: &[u8],
+        limit: Duration,
+    ) -> Result<Output, HostError> {
         if let Some(pods) = &self.shared.pods {
             return self.run_in_pod(pods, script, stdin, limit).await;
         }

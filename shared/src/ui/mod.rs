@@ -204,7 +204,7 @@ impl Ui {
         if yes || self.is_stdin_tty() {
             return Ok(!yes);
         }
-        let error = Error::refused(format!("{what} needs a confirmation; nothing was changed"));
+        let error = Error::refused(format!("{what} needs a confirmation")).unchanged();
         Err(error.hint("re-run with --yes to confirm without a terminal"))
     }
 
@@ -212,7 +212,7 @@ impl Ui {
     pub fn confirm_or_cancel(&self, question: &str) -> Result<()> {
         match self.confirm(question)? {
             true => Ok(()),
-            false => Err(Error::refused("cancelled; nothing was changed")),
+            false => Err(Error::refused("cancelled").unchanged()),
         }
     }
 

@@ -28,14 +28,27 @@ impl<'a> Waiting<'a> {
 
     /// Says what is still missing.
     pub fn show(&mut self, why: &str) {
-        let (subject, why) = (self.subject, escape(why));
+        self.say(&format!("for {}", self.subject), why);
+    }
+
+    /// `what` follows "waiting".
+    pub(crate) fn say(&mut self, what: &str, why: &str) {
+        let (what, why) = (
+            escape(what),
+            if why.is_empty() {
+                String::new()
+            } else {
+                format!(": {}", escape(why))
+            },
+        );
         self.live.set(&format!(
-            "waiting for {subject} ({}): {why}",
+            "waiting {what} ({}){why}",
             human_duration(self.began.elapsed())
         ));
-        if !self.live.is_shown() && why != self.shown {
-            self.ui.status(&format!("waiting for {subject}: {why}"));
-            self.shown = why;
+        let line: String = format!("waiting {what}{why}");
+        if !self.live.is_shown() && line != self.shown {
+            self.ui.status(&line);
+            self.shown = line;
         }
     }
 }

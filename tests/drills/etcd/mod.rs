@@ -29,14 +29,14 @@ impl Site {
     }
 
     /// Three control planes on one machine are slow, and the API server is often down.
-    fn etcd_line(&self, args: &str) -> String {
+    pub fn etcd_line(&self, args: &str) -> String {
         format!(
             "etcd-status {args} --sudo {} --request-timeout=1s --timeout=10s",
             self.addresses()
         )
     }
 
-    fn etcd(&self, args: &str) -> Ran {
+    pub fn etcd(&self, args: &str) -> Ran {
         self.run(&self.etcd_line(args))
     }
 
@@ -54,7 +54,7 @@ impl Site {
     }
 
     /// Stops the control plane of these nodes, as people do.
-    fn move_aside(&self, nodes: &[&str]) {
+    pub fn move_aside(&self, nodes: &[&str]) {
         for node in nodes {
             self.sh(node, &format!("mv -T {MANIFESTS} {ASIDE}"));
         }
@@ -90,7 +90,7 @@ impl Site {
     }
 
     /// Leaves so many times 1.5 MB of free pages in each database, except that of cp3.
-    fn fragment(&self, times: usize) {
+    pub fn fragment(&self, times: usize) {
         self.sh(
             "cp1",
             &format!(

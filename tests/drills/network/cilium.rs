@@ -66,7 +66,7 @@ fn wait_requests(site: &Site) {
 }
 
 /// Follows the hints of the plugin until Cilium runs beside Calico.
-fn prepare(site: &Site) {
+pub fn prepare(site: &Site) {
     let cluster = &site.cluster;
     offer(site);
     cluster.apply("{\"apiVersion\": \"crd.projectcalico.org/v1\", \"kind\": \"BGPPeer\", \"metadata\": {\"name\": \"router\"}, \"spec\": {\"peerIP\": \"10.77.0.1\"}}");
@@ -183,6 +183,7 @@ pub fn interrupted(site: &Site) {
     site.purge("doctor --probe --only=C30").expect(0);
     site.sh("w1", "iptables -t raw -D PREROUTING -p udp --dport 8473 -j DROP");
 
+    let start = || Live::start(site.command(&format!("cni-purge {REPLACE} --sudo")));
     for line in [
         "node/w1 labeled",
         "pod/cilium-",
@@ -202,7 +203,7 @@ pub fn interrupted(site: &Site) {
         "projectcalico.org deleted",
     ] {
         // Dropping it is `kill -9`.
-        let mut live = Live::start(site.command(&format!("cni-purge {REPLACE} --sudo")));
+        let mut live = start();
         wait_for(line, DEFAULT_TIMEOUT * 4, || {
             assert!(
                 live.is_running() || live.said().contains(line),
@@ -211,6 +212,14 @@ pub fn interrupted(site: &Site) {
             );
             live.said().contains(line).then_some(())
         });
+        // The removal of Calico is next.
+        if line == "kubectl-cni-purge deleted" {
+            live.signal("INT");
+            live.finish()
+                .expect(130)
+                .says_nothing_of("no longer uses Calico")
+                .says_nothing_of("deleting daemonset");
+        }
     }
     site.purge(REPLACE).expect(0);
     assert_moved(site);

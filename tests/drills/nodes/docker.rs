@@ -43,12 +43,17 @@ pub fn two_runtimes(site: &Site) {
 
 /// With a wrong socket, kubeadm deletes the files and leaves all containers.
 pub fn half_reset(site: &Site) {
+    site.admin("kubectl cordon cp1 w2; kubectl delete pods -l app=web");
+    site.cluster.wait_web();
+    site.admin("kubectl uncordon cp1 w2");
     site.sh(
         "w1",
         "kubeadm reset --force --cri-socket=unix:///run/containerd/containerd.sock; docker ps | grep k8s_kube-proxy",
     );
     site.broken("nodes");
-    site.evacuate("w1 --reset --yes").expect(0);
+    // Its pods are not Ready, so their budget allows no eviction.
+    site.evacuate("w1 --reset --yes --timeout=15s").expect(5).says("budget");
+    site.evacuate("w1 --reset --yes --disable-eviction").expect(0);
     assert_reset(site, "w1");
     site.rejoin("w1");
 }

@@ -29,7 +29,7 @@ case $* in *" rmi "*) ! mv /run/armed /run/paused || while [ -e /run/paused ]; d
     install /dev/stdin $path"#;
 
 /// containerd learns of a new name a moment later.
-fn add(site: &Site, names: &[&str]) {
+pub fn add(site: &Site, names: &[&str]) {
     add_images(|words| site.cluster.host("w1").command(words), names);
     let has_all = |preview: String| {
         names

@@ -16,17 +16,17 @@ use crate::site::{Site, until};
 /// The hosts have no configuration of their kernel.
 const JOIN: &str = "--yes --ignore-preflight-errors=SystemVerification";
 
-fn evacuate(args: &str) -> String {
+pub fn evacuate(args: &str) -> String {
     format!("evacuate --sudo --step-timeout=3m {args}")
 }
 
 impl Site {
-    fn evacuate(&self, args: &str) -> Ran {
+    pub fn evacuate(&self, args: &str) -> Ran {
         self.run(&evacuate(args))
     }
 
     #[track_caller]
-    fn refuses(&self, args: &str, why: &str) -> Ran {
+    pub fn refuses(&self, args: &str, why: &str) -> Ran {
         let ran = self.evacuate(&format!("{args} --yes")).expect(3);
         assert_eq!(ran.says(why).stdout, "");
         ran

@@ -131,7 +131,7 @@ pub fn stops(site: &Site) {
         let both = |flags: &str| site.evacuate(&format!("w1 cp3 --reboot --yes {flags}"));
         both("--step-timeout=20s --before-reboot='chmod -x /usr/bin/kubelet'")
             .expect(5)
-            .says("node/w1 did not return")
+            .says("gave up waiting for w1 to return")
             .says_nothing_of("cp3 cordoned");
         until("the boot", || {
             site.try_sh("w1", "chmod +x /usr/bin/kubelet; systemctl restart kubelet")

@@ -5,7 +5,7 @@ use kube::{ResourceExt as _, api::ListParams};
 use serde_json::json;
 use upkeep::{Result, ui::plural};
 
-use super::{Changer, Object};
+use super::{Object, Permitted};
 use crate::facts::Agent;
 
 pub fn is_ready(pod: &Pod) -> bool {
@@ -18,7 +18,7 @@ fn pods_path(agent: &Agent) -> String {
     format!("/api/v1/namespaces/{}/pods", agent.namespace)
 }
 
-impl Changer<'_> {
+impl Permitted<'_> {
     pub async fn daemon_set(&self, agent: &Agent) -> Result<Object> {
         self.get(
             &format!("/apis/apps/v1/namespaces/{}/daemonsets", agent.namespace),
@@ -55,17 +55,18 @@ impl Changer<'_> {
                     .any(|pod| pod.uid() == old.uid())
                     .then(|| format!("pod {} is Terminating", old.name_any())))
             };
-            self.wait(node, is_left).await?;
+            self.permit.wait(node, is_left).await?;
         }
         Ok(())
     }
 
     pub async fn await_ready(&self, agent: &Agent, node: &str) -> Result<()> {
-        self.wait(node, async || {
-            Ok((!self.pods(agent, node).await?.iter().any(is_ready))
-                .then(|| format!("its pod of {} is not Ready", agent.name)))
-        })
-        .await
+        self.permit
+            .wait(node, async || {
+                Ok((!self.pods(agent, node).await?.iter().any(is_ready))
+                    .then(|| format!("its pod of {} is not Ready", agent.name)))
+            })
+            .await
     }
 
     /// Until all pods are new, and as many are Ready as in `agent`. Each pod has the time of a step.
@@ -89,7 +90,7 @@ impl Changer<'_> {
                     )
                 }))
             };
-            self.wait(&agent.name, is_stalled).await?;
+            self.permit.wait(&agent.name, is_stalled).await?;
         }
         Ok(())
     }

@@ -4,24 +4,29 @@ mod agents;
 mod nodes;
 mod objects;
 
-use std::time::Duration;
+use std::ops::Deref;
 
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     Error, Exit, Result,
     access::Right,
+    args::DryRun,
     backup::Backup,
     client::Connection,
-    ui::{Ui, Waiting, human_duration, list},
+    maintenance::{Maintenance, Permit, Question},
+    ui::{Ui, list},
 };
 
 pub use self::{
     agents::is_ready,
     objects::{Edit, Object},
 };
-use crate::{access::Access, catalogue::Catalogue, cli::Cli, gather::cluster::Reader};
-
-const POLL: Duration = Duration::from_millis(500);
+use crate::{
+    access::{Access, lock_network},
+    catalogue::Catalogue,
+    cli::Cli,
+    gather::cluster::Reader,
+};
 
 pub struct Changer<'a> {
     pub cli: &'a Cli,
@@ -29,18 +34,35 @@ pub struct Changer<'a> {
     pub ui: Ui,
     pub catalogue: &'a Catalogue,
     pub api: Connection,
+    pub maintenance: &'a Maintenance,
     backup: Backup,
 }
 
+/// One that may change something.
+pub struct Permitted<'a> {
+    changer: &'a Changer<'a>,
+    pub permit: Permit<'a>,
+}
+
+impl<'a> Deref for Permitted<'a> {
+    type Target = Changer<'a>;
+
+    fn deref(&self) -> &Changer<'a> {
+        self.changer
+    }
+}
+
 impl<'a> Changer<'a> {
-    pub async fn new(cli: &'a Cli, ui: &Ui, catalogue: &'a Catalogue, access: &Access) -> Result<Self> {
+    pub async fn new(
+        cli: &'a Cli,
+        ui: &Ui,
+        catalogue: &'a Catalogue,
+        access: &Access,
+        maintenance: &'a Maintenance,
+    ) -> Result<Self> {
         let api = access.api()?.clone();
-        // Evictions and a removal create their own folders, with later times.
-        let backup = Backup::new(
-            "cni-purge",
-            &api.cluster_uid().await,
-            Timestamp::now() - Duration::from_secs(2),
-        )?;
+
+        let backup = Backup::new("cni-purge", &api.cluster_uid().await, Timestamp::now())?;
         let ui = if cli.output.unwrap_or_default().is_document() {
             ui.aside()
         } else {
@@ -51,21 +73,29 @@ impl<'a> Changer<'a> {
             ui,
             catalogue,
             api,
+            maintenance,
             backup,
         })
     }
 
-    /// The last checks before the first change, and the question.
-    pub async fn confirm(&self, flag: &str, rights: Vec<Right>, question: String) -> Result<()> {
+    /// The last checks before the first change, the question, and the lock. Nothing in a dry run.
+    pub async fn confirm(&self, flag: &str, rights: Vec<Right>, question: String) -> Result<Option<Permitted<'_>>> {
         let missing = self.explained(self.api.lacks(rights).await)?;
-        if !missing.is_empty() {
+        if !missing.is_empty() && self.cli.removal.dry_run() == DryRun::None {
             return Err(Error::failed(format!("you are not allowed to {}", list(&missing, 5)))
                 .hint("ask for the ClusterRole kubectl-cni-purge-fix (docs/rbac)"));
         }
-        if self.ui.must_confirm(self.cli.removal.yes, flag)? {
-            self.ui.confirmed(question).await?;
-        }
-        self.backup.prepare().map_err(|error| error.with_exit(Exit::Refused))
+        let Some(permit) = self
+            .maintenance
+            .begin([Question::new(flag, question, self.cli.removal.yes)])
+            .await?
+        else {
+            self.ui.status("nothing was changed (dry run)");
+            return Ok(None);
+        };
+        self.backup.prepare().map_err(|error| error.with_exit(Exit::Refused))?;
+        lock_network(permit, &self.api, &self.ui).await?;
+        Ok(Some(Permitted { changer: self, permit }))
     }
 
     pub fn name_backup(&self) {
@@ -74,26 +104,6 @@ impl<'a> Changer<'a> {
             self.ui
                 .status(&format!("the previous state is saved in {}", folder.display()));
         }
-    }
-
-    /// Until `missing` returns nothing. Its errors can pass: the network is changing.
-    pub async fn wait(&self, subject: &str, mut missing: impl AsyncFnMut() -> Result<Option<String>>) -> Result<()> {
-        let (mut line, limit) = (Waiting::new(&self.ui, subject), self.cli.step_timeout);
-        while let Some(why) = missing().await.unwrap_or_else(|error| Some(error.to_string())) {
-            if line.began.elapsed() > limit {
-                return Err(Error::new(
-                    Exit::Deadline,
-                    format!(
-                        "gave up waiting for {subject} after {} (--step-timeout)",
-                        human_duration(limit)
-                    ),
-                )
-                .caused_by(why));
-            }
-            line.show(&why);
-            tokio::time::sleep(POLL).await;
-        }
-        Ok(())
     }
 
     /// Fails if anything could not be read.

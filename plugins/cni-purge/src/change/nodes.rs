@@ -3,7 +3,7 @@
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{Error, Result, ssh::Host};
 
-use super::Changer;
+use super::Permitted;
 use crate::{
     act::{
         self,
@@ -14,7 +14,7 @@ use crate::{
     gather,
 };
 
-impl Changer<'_> {
+impl Permitted<'_> {
     /// The node as it is now, after the step of a killed run has ended.
     pub async fn local(&self, host: &Host) -> Result<Local> {
         act::node::idle(host, self.cli.step_timeout, &self.ui).await?;
@@ -39,11 +39,13 @@ impl Changer<'_> {
     }
 
     pub async fn run(&self, host: &Host, batches: &[Batch]) -> Result<()> {
+        self.permit.step().await?;
         succeeded(host, act::node::apply(host, batches, self.cli.step_timeout).await?)
     }
 
     /// For rules that the connection may need: the node restores them unless a new login works.
     pub async fn remove(&self, host: &Host, plan: &Plan) -> Result<()> {
+        self.permit.step().await?;
         match act::node::switch_off(host, &plan.switch_off, Some(&self.api), self.cli.step_timeout).await? {
             SwitchedOff::Confirmed(failures) => succeeded(host, failures)?,
             SwitchedOff::Undone { .. } => {

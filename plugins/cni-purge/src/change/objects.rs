@@ -8,7 +8,7 @@ use serde::Deserialize as _;
 use serde_json::{Value, json};
 use upkeep::{Error, Result, deletion::bound_to, error::status};
 
-use super::Changer;
+use super::{Changer, Permitted};
 use crate::{
     facts::Owner,
     gather::cluster::{Meta, owner},
@@ -83,7 +83,9 @@ impl Changer<'_> {
             .await?
             .ok_or_else(|| Error::failed(format!("{path}/{name} does not exist")))
     }
+}
 
+impl Permitted<'_> {
     /// Saves the object first. `done` is the word of the result line.
     pub async fn apply(&self, edit: &Edit, done: &str) -> Result<()> {
         if edit.is_needed() {
@@ -99,6 +101,7 @@ impl Changer<'_> {
     }
 
     async fn swap(&self, Edit { object, pointer, .. }: &Edit, from: &Value, to: &Value, done: &str) -> Result<()> {
+        self.permit.step().await?;
         let Meta { name, uid, .. } = object.meta();
         let operations = json!([
             {"op": "test", "path": "/metadata/uid", "value": uid},
@@ -121,6 +124,7 @@ impl Changer<'_> {
 
     /// It can exist from an earlier run.
     pub async fn create(&self, object: &Object) -> Result<()> {
+        self.permit.step().await?;
         let request = Request::new(&object.path).create(&PostParams::default(), object.value.to_string().into_bytes());
         let answer = self
             .api
@@ -132,6 +136,7 @@ impl Changer<'_> {
 
     /// It can be deleted already.
     pub async fn delete(&self, object: &Object) -> Result<()> {
+        self.permit.step().await?;
         let Meta { name, uid, .. } = object.meta();
         let request = Request::new(&object.path).delete(&name, &bound_to(&uid, false));
         match self

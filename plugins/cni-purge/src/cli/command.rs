@@ -53,6 +53,7 @@ impl Cli {
         let allowed = match self.fix {
             true => RemovalArgs {
                 yes: self.removal.yes,
+                take_over: self.removal.take_over.clone(),
                 dry_run: self.removal.dry_run,
                 ..RemovalArgs::default()
             },

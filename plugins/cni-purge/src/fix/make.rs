@@ -57,6 +57,22 @@ fn remaining(repair: &Repair, access: &Access, now: &Diagnosis) -> Option<String
 }
 
 impl Fixer<'_> {
+    /// Reads until it sees as much as before the repairs, so that one slow answer undoes none.
+    pub(super) async fn examine(&self, access: &mut Access) -> Result<Diagnosis> {
+        let mut wait = self.changer.permit.waiting();
+        loop {
+            let now: Result<Diagnosis> = self.doctor.examine(access).await;
+            let missing: Option<String> = now.as_ref().map_or_else(
+                |error| Some(error.to_string()),
+                |now| now.gaps().nth(self.gaps).map(|gap| gap.evidence.clone()),
+            );
+            match missing {
+                Some(why) if wait.pause("for all nodes to answer", &why).await.is_ok() => {}
+                _ => return now,
+            }
+        }
+    }
+
     /// Returns its state.
     pub(super) async fn repair(&self, access: &mut Access, repair: &Repair) -> &'static str {
         let (changer, mut made) = (&self.changer, Vec::<Undo>::new());
@@ -83,7 +99,6 @@ impl Fixer<'_> {
     async fn verified(&self, access: &mut Access, confirmed: &Repair, made: &mut Vec<Undo>) -> Result<()> {
         // The question and earlier repairs have taken time.
         let fresh = self
-            .doctor
             .examine(access)
             .await?
             .repairs
@@ -101,7 +116,7 @@ impl Fixer<'_> {
             .await?;
         }
         let mut missing = async || {
-            let now = self.doctor.examine(access).await?;
+            let now = self.examine(access).await?;
             Ok(remaining(confirmed, access, &now))
         };
         match confirmed.fix {
@@ -110,6 +125,7 @@ impl Fixer<'_> {
             }),
             _ => {
                 self.changer
+                    .permit
                     .wait(&format!("the repair of {}", confirmed.id), missing)
                     .await
             }
@@ -173,8 +189,32 @@ impl Fixer<'_> {
                 .is_none()
                 .then(|| "Calico has no rules in the new back end".to_owned()))
         };
-        changer.wait(host.node(), lacks).await?;
+        changer.permit.wait(host.node(), lacks).await?;
         changer.save_node(host).await?;
         changer.remove(host, &plan.unwrap_or_default()).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::facts::Agent;
+
+    #[test]
+    fn consent_is_for_one_setting_of_one_agent() {
+        let agent = |name: &str, ready| Agent {
+            name: name.to_owned(),
+            ready,
+            ..Agent::default()
+        };
+        let nft = Setting::Backend(Backend::Nft);
+        for (now, is_covered) in [
+            (Fix::Set(agent("calico", 0), nft), true),
+            (Fix::Set(agent("canal", 3), nft), false),
+            (Fix::Set(agent("calico", 3), Setting::Backend(Backend::Legacy)), false),
+            (Fix::Restart(agent("calico", 3)), false),
+        ] {
+            assert_eq!(is_same(&now, &Fix::Set(agent("calico", 3), nft)), is_covered, "{now:?}");
+        }
     }
 }

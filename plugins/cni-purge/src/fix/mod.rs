@@ -6,14 +6,14 @@ mod settings;
 use upkeep::{
     Exit, Result,
     access::Right,
-    args::DryRun,
+    maintenance::Maintenance,
     ui::{escape, plural},
 };
 
 use self::settings::Place;
 use crate::{
     access::Access,
-    change::{Changer, right},
+    change::{Changer, Permitted, right},
     decide::doctor::{Fix, Repair, Setting},
     doctor::Doctor,
     render::{doctor::Repaired, purge::nodes},
@@ -21,37 +21,39 @@ use crate::{
 
 struct Fixer<'a> {
     doctor: Doctor<'a>,
-    changer: Changer<'a>,
+    changer: Permitted<'a>,
+    /// How many important facts were unread before the repairs.
+    gaps: usize,
 }
 
-pub async fn run(doctor: Doctor<'_>, access: &mut Access) -> Result<Exit> {
+pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> Result<Exit> {
     let Doctor { cli, ui, catalogue } = doctor;
-    DryRun::warn(cli.removal.dry_run, ui);
+
     let mut diagnosis = doctor.examine(access).await?;
-    let fixer = Fixer {
-        doctor,
-        changer: Changer::new(cli, ui, catalogue, access).await?,
-    };
+    let changer = Changer::new(cli, ui, catalogue, access, run).await?;
     let mut repairs = diagnosis.repairs.clone();
     repairs.sort_by_key(|repair| repair.fix.rank());
     let (mut rows, mut rights): (Vec<Repaired>, Vec<Right>) = Default::default();
     for repair in &repairs {
-        rows.push(fixer.preview(repair, &mut rights).await?);
+        rows.push(changer.preview(repair, &mut rights).await?);
     }
     let count = show(&doctor, &rows);
-    if count > 0 && cli.removal.dry_run() == DryRun::None {
-        fixer
-            .changer
+    if count > 0
+        && let Some(changer) = changer
             .confirm("--fix", rights, format!("Make {}?", plural(count, "repair")))
-            .await?;
+            .await?
+    {
+        let fixer = Fixer {
+            doctor,
+            changer,
+            gaps: diagnosis.gaps().count(),
+        };
         for (repair, row) in repairs.iter().zip(&mut rows).filter(|(_, row)| row.state == "planned") {
             row.state = Box::pin(fixer.repair(access, repair)).await;
             fixer.changer.ui.data(&format!("{} {}", repair.id, row.state));
         }
         fixer.changer.name_backup();
-        diagnosis = doctor.examine(access).await?;
-    } else if count > 0 {
-        ui.status("nothing was changed (dry run)");
+        diagnosis = fixer.examine(access).await?;
     } else if rows.is_empty() && !diagnosis.findings.is_empty() {
         ui.note("--fix has no repair for these findings: follow their hints");
     }
@@ -77,7 +79,7 @@ fn show(Doctor { ui, .. }: &Doctor<'_>, rows: &[Repaired]) -> usize {
     planned.len()
 }
 
-impl Fixer<'_> {
+impl Changer<'_> {
     async fn preview(&self, repair: &Repair, rights: &mut Vec<Right>) -> Result<Repaired> {
         let (text, obstacle) = match &repair.fix {
             Fix::OnNode { text, .. } => (text.clone(), None),
@@ -93,9 +95,9 @@ impl Fixer<'_> {
             }
             Fix::Set(agent, setting) => {
                 let (place, has_rules) = (Place::of(agent, *setting), matches!(setting, Setting::Backend(_)));
-                let edit = place.edit(self.changer.get(&place.path, &place.name).await?);
+                let edit = place.edit(self.get(&place.path, &place.name).await?);
                 let text = format!("set {} in {}", place.assignment(), edit.object);
-                let by_pod = (has_rules && self.doctor.cli.via.is_pod())
+                let by_pod = (has_rules && self.cli.via.is_pod())
                     .then(|| "deleting the old rules can cut off the kubelet, so connect by SSH".to_owned());
                 match settings::obstacle(&edit).or(by_pod) {
                     Some(why) => (text, Some(why)),

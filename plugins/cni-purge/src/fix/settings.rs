@@ -122,3 +122,36 @@ pub fn old_rules(context: &Context<'_>, backend: Backend) -> Option<Plan> {
         .partition(|claim| side(claim) == Some(backend));
     (!new.is_empty()).then(|| plan::rules(context, &old))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_needed_change_has_obstacles() {
+        let place = Place::of(&Agent::default(), Setting::Backend(Backend::Nft));
+        for (values, annotation, strategy, wanted) in [
+            ("", "", "", "edit"),
+            ("Legacy", "", "", "edit"),
+            ("NFT Legacy", "", "", "edit"),
+            ("Legacy NFT", "", "", "nothing"),
+            ("Legacy", "", "OnDelete", "its update strategy"),
+            ("Legacy", "meta.helm.sh/release-name", "", "Helm (network)"),
+            ("NFT", "meta.helm.sh/release-name", "OnDelete", "nothing"),
+        ] {
+            let env: Value = values
+                .split_whitespace()
+                .map(|value| json!({"name": "FELIX_IPTABLESBACKEND", "value": value}))
+                .collect();
+            let pod = json!({"containers": [{"name": "sidecar"}, {"name": "calico-node", "env": env}]});
+            let value = json!({"metadata": {"name": "calico-node", "annotations": {annotation: "network"}},
+                "spec": {"updateStrategy": {"type": strategy}, "template": {"spec": pod}}});
+            let edit: Edit = place.edit(Object {
+                path: String::new(),
+                value,
+            });
+            let seen: String = obstacle(&edit).unwrap_or(if edit.is_needed() { "edit" } else { "nothing" }.to_owned());
+            assert!(seen.starts_with(wanted), "{values} {annotation} {strategy}: {seen}");
+        }
+    }
+}

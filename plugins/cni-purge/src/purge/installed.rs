@@ -2,7 +2,7 @@
 //!
 //! No step needs a local file: a node without a configuration and sandboxes of the CNI is done, and cordons have a reason.
 
-use std::{cell::Cell, collections::BTreeSet};
+use std::collections::BTreeSet;
 
 use evacuate::{ChoosePods, Options, PlacedPod, Roll};
 use futures::future::join_all;
@@ -12,11 +12,12 @@ use upkeep::{
     args::DryRun,
     backup::Backup,
     client::Connection,
+    maintenance::Permit,
     report::ObjRef,
     ui::{Ui, command, command_on, escape, list},
 };
 
-use super::{CONTINUE, Run, refuse, refused};
+use super::{Run, refuse, refused};
 use crate::{
     act,
     catalogue::Entry,
@@ -55,6 +56,7 @@ impl<'a> Installed<'a> {
         machines: &[Machine],
         preview: &Preview,
         objects: &mut Objects,
+        is_before_move: bool,
     ) -> Result<Self> {
         let entries: Vec<&Entry> = removal.target.entries().collect();
         let agents = removal.target.agents(removal.cluster);
@@ -69,12 +71,7 @@ impl<'a> Installed<'a> {
             },
         };
         let mut found = refusals(&installed.installation, cli.removal.owner_suspended);
-        found.extend(
-            installed
-                .departure
-                .refusal()
-                .filter(|_| cli.removal.replace_with.is_none()),
-        );
+        found.extend(installed.departure.refusal().filter(|_| !is_before_move));
         found.extend(shared_agents(removal));
         if installed.has_agent() {
             found.extend(unfit_nodes(preview));
@@ -196,7 +193,7 @@ impl<'a> Installed<'a> {
 
     /// stdout has only the document, if there is one.
     fn ui(&self, run: &Run<'_>) -> Ui {
-        match self.cli.output.unwrap_or_default().is_document() {
+        match run.format.is_document() {
             true => run.ui.aside(),
             false => run.ui.clone(),
         }
@@ -208,13 +205,13 @@ impl<'a> Installed<'a> {
     }
 
     /// Afterwards no pod uses the CNI, and no new one would.
-    pub async fn empty_nodes(&self, run: &Run<'_>, backup: &Backup, signal: &Cell<Option<Exit>>) -> Result<()> {
+    pub async fn empty_nodes(&self, run: &Run<'_>, backup: &Backup, permit: Permit<'_>) -> Result<()> {
         if self.departure.nodes.is_empty() {
             return Ok(());
         }
         let choose = |pod: &PlacedPod<'_>| self.chooses(pod);
         let (roll, ui, patterns) = (self.roll(Some(&choose)), self.ui(run), run.removal.catalogue.files());
-        let cleaner = run.cleaner(&patterns, backup, signal, &|_, _| ());
+        let cleaner = run.cleaner(&patterns, backup, permit, &|_, _| ());
         let (names, title) = (&roll.options.names, escape(&run.preview.title));
         let plans = &run.preview.nodes;
         let files = act::names(plans.iter().map(|plan| plan.node.as_str()));
@@ -224,48 +221,46 @@ impl<'a> Installed<'a> {
                 return Ok(());
             }
             let file = plans.iter().zip(&files).find(|(plan, _)| plan.node == node);
-            let (host, (plan, file)) = run.access.host(node).zip(file).ok_or("it was not read")?;
+            let (host, (plan, file)) = run
+                .access
+                .host(node)
+                .zip(file)
+                .ok_or_else(|| Error::failed(format!("node {node} was not read")))?;
             cleaner
                 .detach(&host, plan, &format!("{file}+installed"))
                 .await
-                .map_err(|reason| reason.text)?;
+                .map_err(|reason| Error::failed(format!("node {node}: {}", reason.text)).hint(reason.hint))?;
             ui.status(&format!("node/{} no longer uses {title}", escape(node)));
             Ok(())
         };
+        let stopped = format!("{title} is still installed, because pods may still use it");
         let work = async {
             if !roll.keeps_cordons {
                 // Pods need the room of nodes that an interrupted run has finished, but not restored.
                 roll.restore(names, &ui).await?;
             }
-            roll.run(&ui, detach).await
+            roll.try_run(permit, &ui, &stopped, detach).await
         };
-        let stopped = |exit: Exit| {
-            Error::new(
-                exit,
-                format!("{title} is still installed, because pods may still use it"),
-            )
+        let Err(error) = work.await else {
+            return Ok(());
         };
-        let error = match work.await {
-            Ok(ended) => match ended.exit {
-                Exit::Done => return Ok(()),
-                Exit::Failed | Exit::Refused => stopped(Exit::Incomplete),
-                exit => stopped(exit),
-            },
-            Err(error) => with_reasons(stopped(Exit::Incomplete), &error),
+        let exit = match error.exit() {
+            Exit::Failed | Exit::Refused | Exit::Usage => Exit::Incomplete,
+            exit => exit,
         };
         if backup.folder().read_dir().is_ok_and(|mut files| files.next().is_some()) {
             ui.status(&format!("the previous state is saved in {}", backup.folder().display()));
         }
-        Err(error.hint(CONTINUE))
+        Err(with_reasons(Error::new(exit, stopped), &error))
     }
 
     pub async fn delete_agent(
         &self,
         run: &Run<'_>,
         backup: &Backup,
-        signal: &Cell<Option<Exit>>,
+        permit: Permit<'_>,
     ) -> std::result::Result<(), ObjectLeft> {
-        act::objects::uninstall(self.connection, &self.installation, backup, run.ui, signal).await
+        act::objects::uninstall(self.connection, &self.installation, backup, run.ui, permit.signal()).await
     }
 
     /// Removes the cordons of this removal, also if something of the CNI is left: they would prolong an outage.
@@ -274,9 +269,7 @@ impl<'a> Installed<'a> {
             return Ok(());
         }
         let restored = self.roll(None).restore(&[], &self.ui(run)).await;
-        restored.map_err(|error| {
-            with_reasons(Error::new(Exit::Incomplete, "nodes are still cordoned"), &error).hint(CONTINUE)
-        })
+        restored.map_err(|error| with_reasons(Error::new(Exit::Incomplete, "nodes are still cordoned"), &error))
     }
 }
 

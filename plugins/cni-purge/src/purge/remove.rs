@@ -1,10 +1,10 @@
 //! The changes, in order: nodes, API objects, and then the wait for kubelets.
 
-use std::cell::Cell;
+use std::time::Duration;
 
 use futures::future::join_all;
 use tokio::sync::{OnceCell, Semaphore};
-use upkeep::{Exit, backup::Backup, client::Connection, signals::Signals, ssh::Pending, ui::escape};
+use upkeep::{backup::Backup, client::Connection, maintenance::Permit, ssh::Pending, ui::escape};
 
 use super::{Installed, Run};
 use crate::{
@@ -25,18 +25,13 @@ use crate::{
 
 impl Run<'_> {
     /// Removes the CNI from all nodes at the same time, and then from the cluster.
-    pub(super) async fn remove(
-        &self,
-        objects: Option<&Objects>,
-        backup: &Backup,
-        signal: &Cell<Option<Exit>>,
-    ) -> Report {
-        let (preview, format) = (self.preview, self.cli.output.unwrap_or_default());
+    pub(super) async fn remove(&self, objects: Option<&Objects>, backup: &Backup, permit: Permit<'_>) -> Report {
+        let (preview, format) = (self.preview, self.format);
         let patterns = self.removal.catalogue.files();
         let pending = Pending::default();
         let has_agent = self.installed.is_some_and(Installed::has_agent);
         if let Some(installed) = self.installed
-            && let Err(left) = installed.delete_agent(self, backup, signal).await
+            && let Err(left) = installed.delete_agent(self, backup, permit).await
         {
             return Report {
                 nodes: Vec::new(),
@@ -50,7 +45,7 @@ impl Run<'_> {
             ..*self.removal
         };
         let at = |node: &str, step: &'static str| pending.step(&escape(node), step);
-        let mut cleaner = self.cleaner(&patterns, backup, signal, &at);
+        let mut cleaner = self.cleaner(&patterns, backup, permit, &at);
         if has_agent {
             cleaner.removal = &deleted;
         }
@@ -70,7 +65,10 @@ impl Run<'_> {
                         &host,
                         plan,
                         name,
-                        self.access.seen.get(&plan.node).filter(|_| !has_agent),
+                        self.access
+                            .seen
+                            .get(&plan.node)
+                            .filter(|seen| !has_agent && !seen.output.is_empty()),
                     )
                     .await
             };
@@ -85,9 +83,9 @@ impl Run<'_> {
         let mut left = Vec::new();
         if let Some(api) = &self.access.connection {
             if let Some(objects) = objects.filter(|objects| has_agent || !objects.is_empty()) {
-                left = self.remove_objects(api, objects, &nodes, backup, signal).await;
+                left = self.remove_objects(api, objects, &nodes, backup, permit).await;
             }
-            left.extend(self.hung_pods(api, &nodes, signal).await);
+            left.extend(self.hung_pods(api, &nodes, permit).await);
         }
         let has_files = backup.folder().read_dir().is_ok_and(|mut files| files.next().is_some());
         Report {
@@ -101,7 +99,7 @@ impl Run<'_> {
         &'a self,
         patterns: &'a [String],
         backup: &'a Backup,
-        signal: &'a Cell<Option<Exit>>,
+        permit: Permit<'a>,
         at: &'a dyn Fn(&str, &'static str),
     ) -> Cleaner<'a> {
         Cleaner {
@@ -112,29 +110,30 @@ impl Run<'_> {
             unconfirmed: Semaphore::new(act::UNCONFIRMED),
             api: self.access.connection.as_ref(),
             was_ready: OnceCell::new(),
-            signal,
+            signal: permit.signal(),
             ui: self.ui,
             at,
         }
     }
 
     /// Waits until kubelets have deleted the pods that could not stop. Returns those that still exist.
-    async fn hung_pods(&self, api: &Connection, outcomes: &[Outcome], signal: &Cell<Option<Exit>>) -> Vec<ObjectLeft> {
+    async fn hung_pods(&self, api: &Connection, outcomes: &[Outcome], permit: Permit<'_>) -> Vec<ObjectLeft> {
         let stopped = self.preview.stopped(outcomes);
-        if stopped.is_empty() || signal.get().is_some() {
+        if stopped.is_empty() || permit.signal().get().is_some() {
             return Vec::new();
         }
         let pending = Pending::default();
         let work = act::pods::deleted(api, &stopped);
         let work = pending.until("the Terminating pods", work);
         let line = |pods: &str| format!("waiting until kubelet has deleted {pods}");
-        let mut signals = Signals::new();
+        let stopped = async {
+            while permit.check().await.is_ok() {
+                tokio::time::sleep(Duration::from_millis(100)).await;
+            }
+        };
         let found = tokio::select! {
             found = pending.show(self.ui, None, line, work) => found,
-            exit = signals.next() => {
-                signal.set(Some(exit));
-                return Vec::new();
-            }
+            () = stopped => return Vec::new(),
         };
         found.unwrap_or_else(|error| {
             let text = "cannot check whether kubelet has deleted the Terminating pods";
@@ -158,7 +157,7 @@ impl Run<'_> {
         objects: &Objects,
         outcomes: &[Outcome],
         backup: &Backup,
-        signal: &Cell<Option<Exit>>,
+        permit: Permit<'_>,
     ) -> Vec<ObjectLeft> {
         let not_clean = self.preview.not_clean(outcomes);
         let reason = match not_clean.is_empty() {
@@ -177,7 +176,7 @@ impl Run<'_> {
                         },
                         backup,
                         self.ui,
-                        signal,
+                        permit.signal(),
                     )
                     .await
                 }

@@ -14,10 +14,8 @@ use std::cell::RefCell;
 use evacuate::{PlacedPod, Roll};
 use upkeep::{
     Error, Exit, Result,
-    args::DryRun,
     output::{self, Format},
     ui::{Ui, list},
-    velero::VeleroArgs,
 };
 
 use self::{
@@ -36,27 +34,22 @@ use crate::{
         target::{Mode, Target},
     },
     gather,
-    purge::{self, CONTINUE, installed::Installed, refuse},
+    purge::{self, installed::Installed, refuse},
 };
 
 const TITLE: &str = "Calico";
 
 pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Exit> {
-    DryRun::warn(cli.removal.dry_run, ui);
     let mut report = Report {
         dry_run: cli.removal.dry_run().name(),
         ..Report::default()
     };
-    let result = async {
-        let access = access::read(cli, ui, catalogue).await?;
+    let result = Access::with(cli, ui, async |access, run| {
+        access.read(cli, ui, catalogue).await?;
         refuse(TITLE, unread_cluster(&access.cluster))?;
-        Box::pin(replace(
-            &Changer::new(cli, ui, catalogue, &access).await?,
-            &access,
-            &mut report,
-        ))
-        .await
-    }
+        let changer = Changer::new(cli, ui, catalogue, access, run).await?;
+        Box::pin(replace(&changer, access, &mut report)).await
+    })
     .await;
     if let Some(format) = cli.output.filter(|format| format.is_document()) {
         output::outcome(ui, format, "CniMigration", Some(report), result.as_ref().err())?;
@@ -88,7 +81,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
     let mut objects = gather::objects::read(api, target.entries()).await?;
     let preview = Preview::new(&removal, &access.machines, Some(&objects));
     // What would refuse the removal at the end refuses now.
-    let installed = Installed::read(cli, api, &removal, &access.machines, &preview, &mut objects).await?;
+    let installed = Installed::read(cli, api, &removal, &access.machines, &preview, &mut objects, true).await?;
     let facts = Facts::read(changer, access).await?;
 
     let choose = |pod: &PlacedPod<'_>| installed.chooses(pod);
@@ -109,7 +102,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
         && cilium.is_final()
         && changer.find(&cilium.node_config().path, facts::NAME).await?.is_none()
     {
-        return remove(changer, cilium, false).await;
+        return remove(changer, cilium).await;
     }
     if !report.nodes.is_empty() {
         let plan = roll.plan(ui).await?;
@@ -119,10 +112,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
     }
     report.preview(ui);
     let velero = cli.removal.velero.plan(api, &preview.namespaces(), ui).await?;
-    if cli.removal.dry_run() != DryRun::None {
-        ui.status("nothing was changed (dry run)");
-        return Ok(());
-    }
+
     let namespace = Some(cilium.agent.namespace.as_str());
     let rights = vec![
         right("create", "cilium.io", "ciliumnodeconfigs", namespace),
@@ -132,13 +122,16 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
         },
         right("delete", "", "pods", namespace),
     ];
-    changer
+    let Some(changer) = &changer
         .confirm(
             "--replace-with",
             rights,
             format!("Replace Calico with Cilium in {}?", api.server),
         )
-        .await?;
+        .await?
+    else {
+        return Ok(());
+    };
     if let Some(velero) = velero {
         velero.run(ui).await?;
     }
@@ -149,17 +142,10 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
         cilium,
         remaining: RefCell::new(report.nodes.iter().cloned().collect()),
     };
-    interruptible(access, ui, last_checks(&mover, &cordoned)).await?;
+    last_checks(&mover, &cordoned).await?;
     let moved = Box::pin(move_all(&mover, &roll)).await;
     changer.name_backup();
-    moved.map_err(|error| {
-        match error.exit() {
-            Exit::Failed | Exit::Refused => error.with_exit(Exit::Incomplete),
-            _ => error,
-        }
-        .reworded(|text| text.replace("; nothing was changed", ""))
-        .hint(CONTINUE)
-    })
+    moved
 }
 
 /// Cilium, if both CNIs are fit. Otherwise it prints the values.
@@ -190,7 +176,7 @@ fn checked<'a>(
     );
     let Some(cilium) = cilium.filter(|_| wrong.is_empty()) else {
         changer.ui.document(&output::document(Format::Yaml, &report.values)?);
-        let error = Error::refused("Cilium has to run with these Helm values first; nothing was changed");
+        let error = Error::refused("Cilium has to run with these Helm values first").unchanged();
         return Err(wrong
             .into_iter()
             .fold(error, Error::caused_by)
@@ -198,13 +184,6 @@ fn checked<'a>(
     };
     let waiting: Vec<&String> = report.nodes.iter().filter(|node| !cordoned.contains(node)).collect();
     refuse(TITLE, cilium.refusals(&waiting, flags.owner_suspended)).map(|()| cilium)
-}
-
-async fn interruptible(access: &Access, ui: &Ui, work: impl Future<Output = Result<()>>) -> Result<()> {
-    match &access.pods {
-        Some(pods) => pods.around(ui, work).await,
-        None => work.await,
-    }
 }
 
 /// With a network that is broken before, or without temporary pods, each switch would fail.
@@ -220,49 +199,54 @@ async fn last_checks(mover: &Mover<'_>, cordoned: &[String]) -> Result<()> {
             .probe(&Vec::from_iter(remaining.iter().map(String::as_str)), None)
             .await
     };
-    checks.await.map_err(|error| {
-        error
-            .with_exit(Exit::Refused)
-            .reworded(|text| format!("{text}; nothing was changed"))
-    })
+    checks.await.map_err(|error| error.with_exit(Exit::Refused).unchanged())
 }
 
 async fn move_all(mover: &Mover<'_>, roll: &Roll<'_>) -> Result<()> {
-    let (ui, failure) = (&mover.changer.ui, RefCell::new(None::<Error>));
     if !roll.options.names.is_empty() {
-        interruptible(mover.access, ui, mover.prepare()).await?;
-        let step = async |node: &str| {
-            Box::pin(mover.switch(node)).await.map_err(|error| {
-                failure.replace(Some(error));
-                String::new()
-            })
-        };
-        let run = Box::pin(roll.run(ui, step)).await;
-        if let Some(pods) = &mover.access.pods {
-            pods.delete_all(ui).await;
-        }
-        failure.take().map_or(Ok(()), Err)?;
-        ended(run?.exit, "some nodes still use Calico")?;
+        mover.prepare().await?;
+        let switch = async |node: &str| Box::pin(mover.switch(node)).await;
+        roll.try_run(
+            mover.changer.permit,
+            &mover.changer.ui,
+            "some nodes still use Calico",
+            switch,
+        )
+        .await?;
     }
-    interruptible(mover.access, ui, finish(mover)).await?;
-    remove(mover.changer, mover.cilium, true).await
+    finish(mover).await?;
+    remove(mover.changer, mover.cilium).await
 }
 
-async fn remove(changer: &Changer<'_>, cilium: &Cilium<'_>, is_confirmed: bool) -> Result<()> {
-    let mut cli = Cli {
-        output: None,
-        ..changer.cli.clone()
-    };
-    (cli.removal.replace_with, cli.removal.velero) = (None, VeleroArgs::default());
-    cli.removal.yes |= is_confirmed;
-    let removed = Box::pin(purge::run(&cli, &changer.ui, changer.catalogue, "calico", None)).await;
-    changer.ui.warning(&report::final_warning(cilium));
-    ended(removed?, "all pods use Cilium, but something of Calico is left")
+async fn remove(changer: &Changer<'_>, cilium: &Cilium<'_>) -> Result<()> {
+    let Changer {
+        cli,
+        ui,
+        catalogue,
+        maintenance,
+        ..
+    } = changer;
+
+    let (mut access, target) = (access::read(cli, ui, catalogue).await?, calico(catalogue)?);
+    let removed = Box::pin(purge::remove(
+        cli,
+        ui,
+        catalogue,
+        (&target, Mode::Uninstall),
+        &mut access,
+        maintenance,
+    ))
+    .await;
+    ui.warning(&report::final_warning(cilium));
+    match removed? {
+        Exit::Done => Ok(()),
+        exit => Err(Error::new(exit, "all pods use Cilium, but something of Calico is left")),
+    }
 }
 
 /// Nodes can have joined meanwhile.
 async fn finish(mover: &Mover<'_>) -> Result<()> {
-    let Changer { cli, ui, catalogue, .. } = mover.changer;
+    let Changer { cli, ui, catalogue, .. } = &**mover.changer;
     let (now, target) = (access::read(cli, ui, catalogue).await?, calico(catalogue)?);
     let removal = Removal {
         catalogue,
@@ -282,13 +266,5 @@ async fn finish(mover: &Mover<'_>) -> Result<()> {
             "these nodes may still use Calico: {}",
             list(left, 5)
         ))),
-    }
-}
-
-fn ended(exit: Exit, otherwise: &str) -> Result<()> {
-    if exit == Exit::Done {
-        Ok(())
-    } else {
-        Err(Error::new(exit, otherwise))
     }
 }

@@ -13,7 +13,7 @@ use super::{
 };
 use crate::{
     access::Access,
-    change::{Changer, is_ready},
+    change::{Permitted, is_ready},
     decide::{
         Claim,
         claim::{Context, owned},
@@ -29,7 +29,7 @@ use crate::{
 const PROBES: usize = 3;
 
 pub struct Mover<'a> {
-    pub changer: &'a Changer<'a>,
+    pub changer: &'a Permitted<'a>,
     pub access: &'a Access,
     pub facts: &'a Facts<'a>,
     pub cilium: &'a Cilium<'a>,
@@ -96,7 +96,7 @@ impl Mover<'_> {
                 )
             }))
         };
-        changer.wait(node, is_late).await
+        changer.permit.wait(node, is_late).await
     }
 
     /// The pods on the pod network that an evacuation leaves.
@@ -143,7 +143,7 @@ impl Mover<'_> {
             self.changer.run(host, &batches).await?;
             Ok((!batches.is_empty()).then(|| "the pods of DaemonSets restart".to_owned()))
         };
-        self.changer.wait(host.node(), is_in_use).await
+        self.changer.permit.wait(host.node(), is_in_use).await
     }
 
     fn stop_pods(&self, local: &Local, cni: &str) -> Option<Vec<Batch>> {

@@ -1,5 +1,5 @@
-//! A list of control plane nodes on this machine, for the time when the API server is down. It contains only names and
-//! addresses, and only its owner can read it.
+//! A list of control plane nodes on this machine, for the time when the API server is down. It contains only names,
+//! addresses and machine IDs, and only its owner can read it.
 
 use std::collections::BTreeMap;
 
@@ -31,13 +31,17 @@ pub fn save(server: &str, kubernetes: &Kubernetes, now: Timestamp) {
         Err(_) => BTreeMap::new(),
     };
     // Tunnels to different clusters can have the same local address.
-    if nodes.is_empty() || is_loopback(server) || load(server).is_some_and(|last| is_fresh(&last, &nodes, now)) {
+    if nodes.is_empty()
+        || is_loopback(server)
+        || load(server).is_some_and(|last| is_fresh(&last, &nodes, now) && last.machine_ids == kubernetes.machine_ids())
+    {
         return;
     }
     let look = LastLook {
         server: server.to_owned(),
         at: now,
         nodes,
+        machine_ids: kubernetes.machine_ids(),
     };
     drop(backup::remember(PLUGIN, FILE, &look));
 }

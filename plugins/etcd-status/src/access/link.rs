@@ -1,10 +1,13 @@
 //! One status, with the ways to the members and nodes that answered.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, rc::Rc, time::Duration};
 
 use k8s_openapi::api::core::v1::Pod as KubePod;
 use kube::Api;
-use upkeep::ssh::{Host, Hosts};
+use upkeep::{
+    maintenance::Permit,
+    ssh::{Host, Hosts},
+};
 use upkeep_etcd::{
     Id,
     client::{Client, Fault, Reply, Request},
@@ -17,15 +20,28 @@ use crate::{
 };
 
 /// The way to one member.
+#[derive(Clone)]
 pub enum Link {
     /// With a client certificate: directly, by SSH, or by a port-forward.
-    Client(Id, Box<Client>),
+    Client(Id, Rc<Client>),
     /// With only a kubeconfig: etcdctl in its pod.
     Pod(Box<(Api<KubePod>, Pod)>),
 }
 
 impl Link {
-    pub async fn send(&self, request: &Request, limit: Duration) -> Result<Reply, Fault> {
+    pub async fn roles(&self, limit: Duration) -> Result<Reply, Fault> {
+        self.send(&Request::Roles, limit).await
+    }
+
+    pub async fn keys(&self, after: Vec<u8>, count: u32, limit: Duration) -> Result<Reply, Fault> {
+        self.send(&Request::Keys(after, count), limit).await
+    }
+
+    pub async fn change(&self, _: Permit<'_>, request: &Request, limit: Duration) -> Result<Reply, Fault> {
+        self.send(request, limit).await
+    }
+
+    async fn send(&self, request: &Request, limit: Duration) -> Result<Reply, Fault> {
         match self {
             Self::Client(id, client) => {
                 let client = client.patient(limit);
@@ -59,7 +75,7 @@ impl Look {
             facts,
             links: clients
                 .into_iter()
-                .map(|(id, client)| (id, Link::Client(id, Box::new(client))))
+                .map(|(id, client)| (id, Link::Client(id, Rc::new(client))))
                 .collect(),
             hosts: BTreeMap::new(),
         }
@@ -93,9 +109,14 @@ impl Look {
             .facts
             .machines
             .iter()
-            .filter(|machine| machine.local.as_ref().is_ok_and(|local| local.is_root));
+            .filter_map(|machine| Some((machine, machine.local.as_ref().ok().filter(|local| local.is_root)?)));
         self.hosts = read
-            .map(|machine| (machine.node.clone(), hosts.host(&machine.node, &machine.address)))
+            .map(|(machine, local)| {
+                (
+                    machine.node.clone(),
+                    hosts.host(&machine.node, &machine.address).pinned(&local.machine_id),
+                )
+            })
             .collect();
     }
 
@@ -121,7 +142,7 @@ impl Look {
         })
     }
 
-    fn voters(&self) -> impl Iterator<Item = (&Row, &Link)> {
+    pub fn voters(&self) -> impl Iterator<Item = (&Row, &Link)> {
         let rows = self.diagnosis.rows.iter().filter(|row| row.votes);
         rows.filter_map(|row| Some((row, self.links.get(&row.member.id)?)))
     }

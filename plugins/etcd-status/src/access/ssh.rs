@@ -12,13 +12,13 @@ use jiff::Timestamp;
 use kube::Api;
 use upkeep::{
     client::Connection,
-    ssh::{Hosts, Script, SshArgs},
+    ssh::{Evidence, HostError, Hosts, Script, SshArgs},
     ui::Ui,
 };
 
 use super::{FORWARDED_REQUEST, MAX_PODS, api_server, connect, last_look};
 use crate::{
-    facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Pod, Sample},
+    facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Machine, Pod, Sample},
     gather::{
         Clients, Collector, NO_CERTIFICATE, Target, kubernetes,
         machines::{Reached, look},
@@ -35,6 +35,8 @@ pub struct Nodes {
     pub hosts: Hosts,
     /// The nodes that this run has seen. An operation can stop the API server.
     seen: RefCell<BTreeMap<String, String>>,
+    /// Their machine IDs.
+    machine_ids: RefCell<BTreeMap<String, String>>,
     /// `--ssh-host`: names and addresses.
     named: BTreeMap<String, String>,
     /// The API server, or why the kubeconfig does not lead to it.
@@ -59,6 +61,7 @@ impl Nodes {
             connection,
             limit: options.timeout,
             seen: RefCell::default(),
+            machine_ids: RefCell::default(),
         })
     }
 
@@ -146,6 +149,10 @@ impl Nodes {
         others.retain(|node, address| !self.named.contains_key(node) && known.insert(address.clone()));
         let unread = split_rest(&mut others);
         nodes.extend(self.look(&others).await);
+        let nodes: Vec<Arc<Reached>> = nodes
+            .into_iter()
+            .map(|node| Arc::new(self.identified(node, &facts)))
+            .collect();
 
         collector.limits.request = collector.limits.total * FORWARDED_REQUEST / 100;
         collector.through = nodes.iter().find(|node| node.can_forward()).cloned();
@@ -175,6 +182,44 @@ impl Nodes {
         (facts, clients)
     }
 
+    /// A machine counts as unread if it is not that of its Node, of the last look, or of the beginning of this run.
+    fn identified(&self, node: Reached, facts: &Facts) -> Reached {
+        let Machine {
+            node: name,
+            address,
+            local: Ok(local),
+        } = &node.machine
+        else {
+            return node;
+        };
+        let listed: Option<String> = facts
+            .kubernetes
+            .as_ref()
+            .and_then(|kubernetes| kubernetes.machine_ids().remove(name));
+        let saved: Option<&String> = facts
+            .last_look
+            .as_ref()
+            .filter(|_| !self.named.contains_key(name))
+            .and_then(|last| last.machine_ids.get(name));
+        let mut known = self.machine_ids.borrow_mut();
+        known.extend(listed.map(|id| (name.clone(), id)));
+        if *known
+            .entry(name.clone())
+            .or_insert_with(|| saved.unwrap_or(&local.machine_id).clone())
+            == local.machine_id
+        {
+            return node;
+        }
+        let error = HostError::OtherMachine(Evidence {
+            node: name.clone(),
+            said: format!("{address} has another machine ID than the Node"),
+            next: format!(
+                "name the right one with --ssh-host={name}=ADDRESS; if its ID was changed, restart its kubelet"
+            ),
+        });
+        node.unread(error)
+    }
+
     async fn kubernetes(&self, now: Timestamp) -> Result<Kubernetes, String> {
         let connection = self.connection.as_ref().map_err(String::clone)?;
         let kubernetes = kubernetes::read(connection).await;
@@ -184,11 +229,11 @@ impl Nodes {
     }
 
     /// Reads these nodes at the same time. One that does not respond ends with its own time limit.
-    async fn look(&self, nodes: &BTreeMap<String, String>) -> Vec<Arc<Reached>> {
+    async fn look(&self, nodes: &BTreeMap<String, String>) -> Vec<Reached> {
         let nodes = nodes
             .iter()
             .map(|(node, address)| look(self.hosts.host(node, address), self.limit));
-        join_all(nodes).await.into_iter().map(Arc::new).collect()
+        join_all(nodes).await
     }
 
     fn server(&self) -> Option<&str> {

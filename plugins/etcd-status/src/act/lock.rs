@@ -3,25 +3,36 @@
 //! In etcd an entry is a role without permissions, because during an alarm etcd accepts roles, but no keys or leases.
 //! Without a quorum it accepts nothing, so each node that SSH reaches gets an entry as well.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use futures::future::join_all;
+use futures::{
+    FutureExt as _,
+    future::{LocalBoxFuture, join, join_all, select_ok},
+};
 use jiff::Timestamp;
-use upkeep::{Error, Result, lock::Identity, ssh::Host};
-use upkeep_etcd::{Id, client::Request};
+use upkeep::{
+    Error, Exit, Result,
+    lock::Identity,
+    maintenance::{Lock, Maintenance, Permit},
+    ssh::Host,
+};
+use upkeep_etcd::client::{Fault, Request};
 
 use super::node;
-use crate::access::{Link, Look};
+use crate::{
+    access::{Link, Look},
+    decide::State,
+};
 
 const PREFIX: &str = "kubectl-upkeep.v1.lock.";
-pub const RENEW: Duration = Duration::from_secs(20);
 /// In seconds. It leaves room for clocks that differ.
 const EXPIRES: i64 = 120;
 const LIMIT: Duration = Duration::from_secs(10);
 
-pub struct Lock {
-    me: Identity,
-    pub renewed: Option<Instant>,
+/// The lock of the control plane.
+pub struct Entries {
+    voters: Vec<Link>,
+    hosts: Vec<Host>,
 }
 
 pub enum Store<'a> {
@@ -29,117 +40,148 @@ pub enum Store<'a> {
     Node(&'a Host),
 }
 
-impl<'a> Store<'a> {
-    fn all(look: &'a Look, busy: Option<Id>) -> impl Iterator<Item = Self> {
-        let link = look.voter(busy).or(look.voter(None));
-        link.map(Self::Etcd)
-            .into_iter()
-            .chain(look.hosts.values().map(Self::Node))
-    }
-
+impl Store<'_> {
     pub async fn list(&self) -> Result<Vec<String>> {
-        self.send(Request::Roles, &["locks"]).await
+        match self {
+            Self::Etcd(link) => Ok(link.roles(LIMIT).await.map_err(unusable)?.roles),
+            Self::Node(host) => node::locks(host, LIMIT).await,
+        }
     }
 
-    pub async fn add(&self, name: &str) -> Result<()> {
-        self.send(Request::AddRole(name.to_owned()), &["lock", name])
+    pub async fn add(&self, permit: Permit<'_>, name: &str) -> Result<()> {
+        self.change(permit, Request::AddRole(name.to_owned()), &["lock", name])
             .await
-            .map(drop)
     }
 
     /// An entry that stays expires.
-    pub async fn delete(&self, name: &str) {
-        drop(self.send(Request::DeleteRole(name.to_owned()), &["unlock", name]).await);
+    pub async fn delete(&self, permit: Permit<'_>, name: &str) {
+        drop(
+            self.change(permit, Request::DeleteRole(name.to_owned()), &["unlock", name])
+                .await,
+        );
     }
 
-    async fn send(&self, request: Request, task: &[&str]) -> Result<Vec<String>> {
+    async fn change(&self, permit: Permit<'_>, request: Request, task: &[&str]) -> Result<()> {
         match self {
-            Self::Node(host) => Ok(node::script(host, task, b"", LIMIT)
-                .await?
-                .lines()
-                .map(str::to_owned)
-                .collect()),
-            Self::Etcd(link) => link
-                .send(&request, LIMIT)
-                .await
-                .map(|reply| reply.roles)
-                .map_err(|fault| {
-                    let hint = if fault.is_auth() {
-                        "etcd authentication is enabled: add --etcd-user with a user that has the root role"
-                    } else {
-                        ""
-                    };
-                    Error::failed("cannot use the lock in etcd").caused_by(fault).hint(hint)
-                }),
+            Self::Etcd(link) => link.change(permit, &request, LIMIT).await.map(drop).map_err(unusable),
+            Self::Node(host) => node::change(permit, host, task, b"", LIMIT).await,
         }
     }
 }
 
-impl Lock {
-    pub fn new() -> Self {
+fn unusable(fault: Fault) -> Error {
+    let hint = fault
+        .is_auth()
+        .then_some("etcd authentication is enabled: add --etcd-user with a user that has the root role");
+    Error::failed("cannot use the lock in etcd")
+        .caused_by(fault)
+        .hint(hint.unwrap_or_default())
+}
+
+impl Entries {
+    pub fn of(look: &Look) -> Self {
+        let healthy = look.voters().filter(|(row, _)| row.state == State::Healthy);
         Self {
-            me: Identity::current(),
-            renewed: None,
+            voters: healthy.map(|(_, link)| link.clone()).collect(),
+            hosts: look.hosts.values().cloned().collect(),
         }
     }
 
-    /// Takes or renews the lock. The member `busy` is asked only if there is no other one.
-    pub async fn hold(&mut self, look: &Look, busy: Option<Id>) -> Result<()> {
-        self.renewed = Some(Instant::now());
-        let held = Store::all(look, busy).map(async |store| self.hold_in(&store).await);
-        join_all(held).await.into_iter().collect()
+    /// Uses the voter that answers first: another one can reboot, defragment or leave meanwhile.
+    async fn in_all(&self, work: impl AsyncFn(Store<'_>) -> Result<()>) -> Result<()> {
+        let in_etcd = async {
+            if self.voters.is_empty() {
+                return Ok(());
+            }
+            let answers = self
+                .voters
+                .iter()
+                .map(|link| Box::pin(async move { Store::Etcd(link).list().await.map(|_| link) }));
+            let (first, _) = select_ok(answers).await?;
+            work(Store::Etcd(first)).await
+        };
+        let (etcd, nodes) = join(in_etcd, join_all(self.hosts.iter().map(|host| work(Store::Node(host))))).await;
+        let errors = nodes.into_iter().chain([etcd]).filter_map(Result::err);
+        errors
+            .max_by_key(|error| error.exit() == Exit::Refused)
+            .map_or(Ok(()), Err)
+    }
+}
+
+impl Lock for Entries {
+    fn name(&self) -> &str {
+        "etcd"
     }
 
-    async fn hold_in(&self, store: &Store<'_>) -> Result<()> {
-        let Identity {
-            run,
+    fn hold<'a>(&'a self, run: Permit<'a>) -> LocalBoxFuture<'a, Result<()>> {
+        self.in_all(async move |store| hold_in(&store, run).await).boxed_local()
+    }
+
+    fn release<'a>(&'a self, run: Permit<'a>) -> LocalBoxFuture<'a, ()> {
+        let release = async move |store: Store<'_>| {
+            sweep(&store, &store.list().await?, run, Timestamp::MAX).await;
+            Ok(())
+        };
+        self.in_all(release).map(drop).boxed_local()
+    }
+}
+
+async fn hold_in(store: &Store<'_>, run: Permit<'_>) -> Result<()> {
+    let (
+        Identity {
+            run: id,
             pid,
             process,
             machine,
-        } = self.me.clone();
-        let now = Timestamp::now();
-        let new = format!(
-            "{PREFIX}{}.{run}.{pid}.{}.{}",
-            now.as_millisecond(),
-            process.unwrap_or_default(),
-            machine.unwrap_or_default()
-        );
-        store.add(&new).await?;
-        let names = store.list().await?;
-        let entries: Vec<Entry<'_>> = names
-            .iter()
-            .filter(|name| **name != new)
-            .filter_map(|name| Entry::read(name))
-            .collect();
-        let (ended, live): (Vec<Entry<'_>>, Vec<Entry<'_>>) =
-            entries.into_iter().partition(|entry| entry.has_ended(now));
-        let (own, others): (Vec<Entry<'_>>, Vec<Entry<'_>>) =
-            live.into_iter().partition(|entry| entry.holder.run == run);
-        // While our last entry is valid, the other run sees it and gives way.
-        if let (Some(other), true) = (others.first(), own.is_empty()) {
-            store.delete(&new).await;
-            let hint = format!("wait until it ends; if it was killed, its lock expires in {EXPIRES} seconds");
-            return Err(
-                Error::refused(format!("another run is changing etcd (process {})", other.holder.pid)).hint(hint),
-            );
-        }
-        for entry in ended.iter().chain(&own) {
-            store.delete(entry.name).await;
-        }
-        Ok(())
+        },
+        now,
+    ) = (run.identity().clone(), Timestamp::now());
+    let new = format!(
+        "{PREFIX}{}.{id}.{pid}.{}.{}",
+        now.as_millisecond(),
+        process.unwrap_or_default(),
+        machine.unwrap_or_default()
+    );
+    store.add(run, &new).await?;
+    let mut names: Vec<String> = store.list().await?;
+    names.retain(|name| *name != new);
+    if let Err(error) = check_free(&names, &run) {
+        store.delete(run, &new).await;
+        return Err(error);
     }
+    sweep(store, &names, run, now).await;
+    Ok(())
+}
 
-    pub async fn release(&self, look: &Look) {
-        let release = async |store: Store<'_>| {
-            for name in store.list().await.unwrap_or_default() {
-                if Entry::read(&name)
-                    .is_some_and(|entry| entry.holder.run == self.me.run || entry.has_ended(Timestamp::now()))
-                {
-                    store.delete(&name).await;
-                }
-            }
-        };
-        join_all(Store::all(look, None).map(release)).await;
+/// Deletes the entries of runs that have ended, and the older ones of this run.
+async fn sweep(store: &Store<'_>, names: &[String], run: Permit<'_>, before: Timestamp) {
+    for entry in names.iter().filter_map(|name| Entry::read(name)) {
+        if entry.has_ended(&run) || (entry.holder.run == run.identity().run && entry.renewed < before) {
+            store.delete(run, entry.name).await;
+        }
+    }
+}
+
+/// Refuses if these entries show another run. While one of this run is valid, the other run sees it and gives way.
+pub fn check_free(names: &[String], run: &Maintenance) -> Result<()> {
+    let live = names
+        .iter()
+        .filter_map(|name| Entry::read(name))
+        .filter(|entry| !entry.has_ended(run));
+    let is_own = |holder: &Identity| holder.run == run.identity().run;
+    match live
+        .map(|entry| entry.holder)
+        .max_by_key(is_own)
+        .filter(|holder| !is_own(holder))
+    {
+        None => Ok(()),
+        Some(Identity { run, pid, .. }) => Err(Error::refused(format!(
+            "another run is changing etcd or its nodes (run {run}, pid {pid})"
+        ))
+        .unchanged()
+        .hint(format!(
+            "wait until it ends; if it was killed, its lock expires in {EXPIRES} seconds"
+        ))),
     }
 }
 
@@ -168,7 +210,9 @@ impl<'a> Entry<'a> {
         })
     }
 
-    fn has_ended(&self, now: Timestamp) -> bool {
-        now.as_second() - self.renewed.as_second() > EXPIRES || self.holder.is_gone_here()
+    fn has_ended(&self, run: &Maintenance) -> bool {
+        Timestamp::now().as_second() - self.renewed.as_second() > EXPIRES
+            || self.holder.is_gone_here()
+            || run.take_over.contains(&self.holder.run)
     }
 }

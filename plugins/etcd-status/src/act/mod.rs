@@ -7,4 +7,7 @@ pub mod snapshot;
 mod steps;
 mod usage;
 
-pub use self::{runner::operate, usage::usage};
+pub use self::{
+    runner::{control_plane_lock, operate, operate_within},
+    usage::usage,
+};

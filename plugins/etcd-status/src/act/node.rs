@@ -5,6 +5,7 @@ use std::{fs::File, io::Read as _, net::IpAddr, time::Duration};
 use serde_json::{Value, json};
 use upkeep::{
     Error, Result,
+    maintenance::Permit,
     output::{Format, document},
     ssh::{Host, Script},
     ui::{Ui, human_bytes},
@@ -22,8 +23,20 @@ const SCRIPT: Script = Script::on_node(include_str!("node.sh"));
 /// A part of an upload, in bytes.
 const PART: u64 = 16 << 20;
 
-/// Runs a function of `node.sh`, and returns its stdout.
-pub async fn script(host: &Host, words: &[&str], input: &[u8], limit: Duration) -> Result<String> {
+/// Runs a function of `node.sh`.
+pub async fn change(_: Permit<'_>, host: &Host, words: &[&str], input: &[u8], limit: Duration) -> Result<()> {
+    script(host, words, input, limit).await.map(drop)
+}
+
+pub async fn locks(host: &Host, limit: Duration) -> Result<Vec<String>> {
+    Ok(script(host, &["locks"], b"", limit)
+        .await?
+        .lines()
+        .map(str::to_owned)
+        .collect())
+}
+
+async fn script(host: &Host, words: &[&str], input: &[u8], limit: Duration) -> Result<String> {
     let output = host.call(SCRIPT, words, input, limit).await?;
     Ok(String::from_utf8_lossy(&output).into_owned())
 }
@@ -49,11 +62,11 @@ impl<'a> Target<'a> {
         find().ok_or_else(|| cluster.no_access())
     }
 
-    pub async fn run(&self, task: &Task, ui: &Ui) -> Result<()> {
+    pub async fn run(&self, permit: Permit<'_>, task: &Task, ui: &Ui) -> Result<()> {
         let data = self.node.local.data();
         match task {
-            Task::PutBack(files) => self.put_back(files).await,
-            Task::StartKubelet => self.call(&["start_kubelet"], b"").await,
+            Task::PutBack(files) => self.put_back(permit, files).await,
+            Task::StartKubelet => self.call(permit, &["start_kubelet"], b"").await,
             Task::Issue { name, stem, hosts, .. } => {
                 let address = self
                     .node
@@ -66,6 +79,7 @@ impl<'a> Target<'a> {
                     json!(hosts),
                 );
                 self.call(
+                    permit,
                     &[
                         "issue",
                         name,
@@ -78,18 +92,22 @@ impl<'a> Target<'a> {
                 )
                 .await
             }
-            Task::Stop => self.call(&["stop", self.manifest, data], b"").await,
+            Task::Stop => self.call(permit, &["stop", self.manifest, data], b"").await,
             Task::Start { flags, aside } => {
                 let text = document(Format::Yaml, &with_flags(self.pod().await?, flags))?;
-                self.put_back(&self.node.moved_with_it()).await?;
+                self.put_back(permit, &self.node.moved_with_it()).await?;
                 self.call(
+                    permit,
                     &["start", self.manifest, data, aside.as_deref().unwrap_or_default()],
                     text.as_bytes(),
                 )
                 .await
             }
-            Task::Record(record) => self.call(&["record"], json!(record).to_string().as_bytes()).await,
-            Task::Upload(record) => self.upload(record, ui).await,
+            Task::Record(record) => {
+                self.call(permit, &["record"], json!(record).to_string().as_bytes())
+                    .await
+            }
+            Task::Upload(record) => self.upload(permit, record, ui).await,
             Task::Restore(record) => {
                 let (image, name, url) = (
                     self.image().await?,
@@ -98,6 +116,7 @@ impl<'a> Target<'a> {
                 );
                 let source = if record.checksum.is_some() { "upload" } else { "member" };
                 self.call(
+                    permit,
                     &[
                         "restore",
                         &image,
@@ -112,7 +131,7 @@ impl<'a> Target<'a> {
                 )
                 .await
             }
-            Task::Finish => self.call(&["finish"], b"").await,
+            Task::Finish => self.call(permit, &["finish"], b"").await,
         }
     }
 
@@ -150,12 +169,13 @@ impl<'a> Target<'a> {
         }
     }
 
-    async fn call(&self, words: &[&str], input: &[u8]) -> Result<()> {
-        script(self.host, words, input, self.limit).await.map(drop)
+    async fn call(&self, permit: Permit<'_>, words: &[&str], input: &[u8]) -> Result<()> {
+        change(permit, self.host, words, input, self.limit).await
     }
 
-    async fn put_back(&self, files: &[String]) -> Result<()> {
+    async fn put_back(&self, permit: Permit<'_>, files: &[String]) -> Result<()> {
         self.call(
+            permit,
             &["put_back"]
                 .into_iter()
                 .chain(files.iter().map(String::as_str))
@@ -189,14 +209,14 @@ impl<'a> Target<'a> {
     }
 
     /// etcdutl verifies the checksum of the copy.
-    async fn upload(&self, record: &Restore, ui: &Ui) -> Result<()> {
+    async fn upload(&self, permit: Permit<'_>, record: &Restore, ui: &Ui) -> Result<()> {
         let failed = |error: std::io::Error| Error::failed(format!("cannot read {}", record.from)).caused_by(error);
         let file = File::open(&record.from).map_err(failed)?;
         let (size, mut progress) = (file.metadata().map_err(failed)?.len(), Progress::new(ui, "uploaded"));
         for offset in (0..size).step_by(PART as usize) {
             let mut part: Vec<u8> = Vec::new();
             (&file).take(PART).read_to_end(&mut part).map_err(failed)?;
-            self.call(&["upload", self.node.local.data(), &offset.to_string()], &part)
+            self.call(permit, &["upload", self.node.local.data(), &offset.to_string()], &part)
                 .await?;
             progress.show(offset + part.len() as u64, size);
         }

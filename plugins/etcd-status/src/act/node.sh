@@ -168,9 +168,7 @@ main() {
     case $1 in
     locks | lock | unlock | has_etcdutl) ;;
     *)
-        # A function of a killed run can still be at work.
-        exec 9>$entries.lock
-        flock 9
+        lock_host 600 $entries.lock || fail 'a step of another run is still at work'
         mkdir -p $own
         ;;
     esac

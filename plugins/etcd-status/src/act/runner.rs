@@ -1,19 +1,17 @@
 //! The loop of an operation.
 
-use std::{
-    path::Path,
-    time::{Duration, Instant},
-};
+use std::{collections::BTreeSet, path::Path, time::Instant};
 
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    signals::Signals,
-    ui::{Ui, escape, human_duration, rerun},
+    maintenance::{Lock, Maintenance, Permit, Question},
+    ui::{Ui, escape},
 };
+use upkeep_etcd::Id;
 
 use super::{
-    lock::{Lock, RENEW, Store},
+    lock::{Entries, Store, check_free},
     node, snapshot, steps,
 };
 use crate::{
@@ -24,59 +22,76 @@ use crate::{
     render::operation::{self as render, Report},
 };
 
-/// Between two looks. etcd has no watch for its members.
-const POLL: Duration = Duration::from_millis(500);
-/// For so long, a refusal or an error can be the result of the last step: an election, an API server that restarts.
-const SETTLING: Duration = Duration::from_secs(60);
-
 struct Runner<'a> {
     access: &'a Access,
     operation: &'a Operation,
-    consent: &'a Consent,
+    run: &'a Maintenance,
+    /// Nothing if the caller has shown a preview and asked.
+    consent: Option<&'a Consent>,
     ui: &'a Ui,
     look: Look,
-    lock: Lock,
     plan: Plan,
     history: History,
     confirmed: Vec<Step>,
-    /// A step that failed can still have changed something.
-    has_begun: bool,
+    /// The members that have worked since the last step.
+    working: BTreeSet<Id>,
     report: Report,
 }
 
 /// Shows the preview, asks, runs the steps, and verifies the result. Result lines go to the stdout of `ui`.
 pub async fn operate(access: &Access, operation: &Operation, consent: &Consent, ui: &Ui) -> Report {
-    let look = access.look().await;
-    let mut runner = Runner {
-        access,
-        operation,
-        consent,
-        ui,
-        look,
-        lock: Lock::new(),
-        plan: Plan::default(),
-        history: History::default(),
-        confirmed: Vec::new(),
-        has_begun: false,
-        report: Report::default(),
-    };
-    let mut signals = Signals::new();
-    let result = tokio::select! {
-        result = Box::pin(runner.run()) => result,
-        exit = signals.next() => Err(Error::new(exit, "interrupted")),
-    };
-    if runner.lock.renewed.is_some() || (result.is_ok() && consent.dry_run == DryRun::None) {
-        runner.lock.release(&runner.look).await;
-    }
+    let mut run = Maintenance::new(ui, consent.dry_run);
+    (run.step_timeout, run.failure) = ((consent.wait, "--wait"), Exit::Failed);
+    let mut runner = Runner::new(access, operation, &run, Some(consent), ui).await;
+    let result = run.run(runner.run()).await;
     runner.into_report(result)
 }
 
-impl Runner<'_> {
+/// As [`operate`], for a step of another command. Its preview and its question have to cover the operation.
+pub async fn operate_within(permit: Permit<'_>, access: &Access, operation: &Operation, ui: &Ui) -> Report {
+    let mut runner = Runner::new(access, operation, &permit, None, ui).await;
+    let result = Box::pin(runner.run()).await;
+    runner.into_report(result)
+}
+
+/// The lock that all operations take, for other work on the control plane.
+pub async fn control_plane_lock(access: &Access) -> impl Lock + use<> {
+    Entries::of(&access.look().await)
+}
+
+impl<'a> Runner<'a> {
+    async fn new(
+        access: &'a Access,
+        operation: &'a Operation,
+        run: &'a Maintenance,
+        consent: Option<&'a Consent>,
+        ui: &'a Ui,
+    ) -> Self {
+        Self {
+            access,
+            operation,
+            run,
+            consent,
+            ui,
+            look: access.look().await,
+            plan: Plan::default(),
+            history: History::default(),
+            confirmed: Vec::new(),
+            working: BTreeSet::new(),
+            report: Report::default(),
+        }
+    }
+
+    fn dry_run(&self) -> DryRun {
+        self.consent.map_or(DryRun::None, |consent| consent.dry_run)
+    }
+
     fn cluster(&self) -> Cluster {
         Cluster::of(&self.look.facts, &self.look.diagnosis)
     }
 
     async fn run(&mut self) -> Result<()> {
+        self.run.listen().await;
         let cluster = self.cluster();
         // This also shows whether the user may change etcd.
         let notes = match self.look.voter(None).filter(|_| cluster.has_list) {
@@ -93,132 +108,125 @@ impl Runner<'_> {
         };
         let size = snapshot.as_ref().map(|snapshot| snapshot.size);
         let goal = Goal::of(self.operation, &cluster, &notes, snapshot)?;
-        self.plan = plan(&goal, &cluster, &self.history)?;
+        let planned: Result<Plan> = plan(&goal, &cluster, &self.history);
+        // The other run can be the reason for a refusal.
+        if self.dry_run() == DryRun::None && !planned.as_ref().is_ok_and(|plan| plan.steps.is_empty()) {
+            check_free(&notes, self.run)?;
+        }
+        self.plan = planned?;
         if let Some(step) = self
             .plan
             .steps
             .iter()
             .find(|step| matches!(step.action, Action::OnNode(Task::Restore(_))))
         {
-            node::Target::of(&self.look, &cluster, &step.member, self.consent.wait)?
+            node::Target::of(&self.look, &cluster, &step.member, self.run.step_timeout.0)?
                 .check_restore(size)
                 .await?;
         }
-        if self.consent.dry_run != DryRun::None {
-            if !self.plan.steps.iter().any(Step::is_change) {
-                return self.verify().await;
-            }
-            self.preview();
+        let Some(permit) = self.run.begin(self.preview()).await? else {
             for step in self.plan.steps.iter().filter(|step| step.is_change()) {
                 self.ui
-                    .data(&format!("{}{}", render::result(step), self.consent.dry_run.suffix()));
+                    .data(&format!("{}{}", render::result(step), self.dry_run().suffix()));
             }
-            return Ok(());
-        }
-        if !self.plan.steps.is_empty() {
-            self.confirm().await?;
-            self.lock.hold(&self.look, None).await?;
+            return if self.confirmed.is_empty() {
+                self.verify().await
+            } else {
+                Ok(())
+            };
+        };
+        if self.plan.steps.is_empty() && self.consent.is_some() {
+            // A run that was killed at its end has left entries.
+            Entries::of(&self.look).release(permit).await;
+        } else {
+            permit.lock(Entries::of(&self.look)).await?;
             if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.look.voter(None))
                 && !notes.contains(note)
             {
-                Store::Etcd(link).add(note).await?;
+                Store::Etcd(link).add(permit, note).await?;
             }
-            self.drive(&goal).await?;
+            self.drive(permit, &goal).await?;
         }
         if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.look.voter(None)) {
-            Store::Etcd(link).delete(note).await;
+            Store::Etcd(link).delete(permit, note).await;
         }
         self.verify().await
     }
 
-    async fn drive(&mut self, goal: &Goal) -> Result<()> {
-        let (began, mut last_step) = (Instant::now(), Instant::now());
-        let mut failing: Option<Instant> = None;
+    async fn drive(&mut self, permit: Permit<'_>, goal: &Goal) -> Result<()> {
+        let (began, mut wait) = (Instant::now(), permit.waiting());
         let mut announced: Option<Step> = None;
         loop {
-            self.look = self.access.look().await;
             self.history.elapsed = began.elapsed();
-            let result = match plan(goal, &self.cluster(), &self.history) {
-                Err(error) if !self.has_begun => return Err(error),
-                Err(error) => Err(error),
-                Ok(plan) => {
-                    self.plan = plan;
-                    let Some(step) = self.plan.steps.first().cloned() else {
-                        return Ok(());
-                    };
-                    if let Action::Wait { until, hints } = &step.action {
-                        let what = format!("waiting until {} {until}", escape(&step.member));
-                        if announced.replace(step.clone()).as_ref() != Some(&step) {
-                            self.ui.paragraph(&what);
-                            hints.iter().for_each(|hint| self.ui.hint(hint));
-                        }
-                        if last_step.elapsed() > self.consent.wait {
-                            self.show_findings();
-                            return Err(Error::new(
-                                Exit::Deadline,
-                                format!("gave up {what}, after {} (--wait)", human_duration(self.consent.wait)),
-                            ));
-                        }
-                        Ok(())
-                    } else if self.confirm().await? {
-                        // The answer can have taken long.
-                        continue;
-                    } else if let Err(error) = self.try_step(&step).await? {
-                        Err(error)
-                    } else {
-                        (last_step, failing) = (Instant::now(), None);
-                        continue;
-                    }
+            let step: Step = match self.next_step(goal).await {
+                Ok(Some(step)) => step,
+                Ok(None) => return Ok(()),
+                Err(error) => {
+                    wait.retry("etcd", error).await?;
+                    continue;
                 }
             };
-            match result {
-                Ok(()) => failing = None,
-                Err(error) if failing.is_some_and(|since| since.elapsed() > SETTLING.min(self.consent.wait)) => {
-                    return Err(error);
+            if let Action::Wait { until, hints } = &step.action {
+                if announced.replace(step.clone()).as_ref() != Some(&step) {
+                    hints.iter().for_each(|hint| self.ui.hint(hint));
                 }
-                Err(error) if failing.is_none() => {
-                    self.ui.paragraph(&format!(
-                        "trying again: {}",
-                        escape(error.causes().first().unwrap_or(&error.to_string()))
-                    ));
-                    failing = Some(Instant::now());
-                }
-                Err(_) => {}
+                wait.pause(&format!("until {} {until}", step.member), "")
+                    .await
+                    .inspect_err(|_| self.show_findings())?;
+            } else if let Some(question) = self.preview() {
+                // The answer can take long, so another look follows.
+                wait = permit.waiting();
+                self.run.begin([question]).await?;
+            } else if let Err(error) = self.try_step(permit, &step).await? {
+                wait.retry("etcd", error).await?;
+            } else {
+                wait = permit.waiting();
             }
-            if self.lock.renewed.is_none_or(|at| at.elapsed() > RENEW) {
-                // The next step needs the lock, and reports an error.
-                drop(self.lock.hold(&self.look, None).await);
-            }
-            tokio::time::sleep(POLL).await;
         }
     }
 
+    async fn next_step(&mut self, goal: &Goal) -> Result<Option<Step>> {
+        self.look = self.access.look().await;
+        self.note_working();
+        self.plan = plan(goal, &self.cluster(), &self.history)?;
+        match self.plan.steps.iter().find(|step| step.exceeds(&self.confirmed)) {
+            Some(step) => Err(Error::refused(format!(
+                "the risk of a step has grown since the preview: {}",
+                render::planned(step)
+            ))
+            .caused_by(render::verdict(&self.look.diagnosis))
+            .hint("a new run shows it")),
+            None => Ok(self.plan.steps.first().cloned()),
+        }
+    }
+
+    /// Returns whether one is missing now.
+    fn note_working(&mut self) -> bool {
+        let now: BTreeSet<Id> = self
+            .cluster()
+            .voters()
+            .filter(|peer| peer.works())
+            .map(|peer| peer.id())
+            .collect();
+        self.working.extend(&now);
+        self.working != now
+    }
+
     /// The inner error can pass; the outer one ends the run.
-    async fn try_step(&mut self, step: &Step) -> Result<Result<()>> {
+    async fn try_step(&mut self, permit: Permit<'_>, step: &Step) -> Result<Result<()>> {
         if self.history.steps.iter().filter(|done| *done == step).count() > 1 {
             return Err(Error::failed(format!(
                 "this step has no lasting effect: {}",
                 render::planned(step)
             )));
         }
-        let (busy, cluster) = (steps::busy(step), self.cluster());
-        match self.lock.hold(&self.look, busy).await {
-            Err(error) if error.exit() == Exit::Refused => return Err(error),
-            Err(error) => return Ok(Err(error)),
-            Ok(()) => self.has_begun = true,
+        match permit.lock(Entries::of(&self.look)).await {
+            Err(error) if error.exit() != Exit::Refused => return Ok(Err(error)),
+            held => held?,
         }
         let live = self.ui.live();
         live.set(&escape(&render::planned(step)));
-        let renew = async {
-            loop {
-                tokio::time::sleep(RENEW).await;
-                drop(self.lock.hold(&self.look, busy).await);
-            }
-        };
-        let result = tokio::select! {
-            result = steps::run(step, &self.look, &cluster, self.consent.wait, self.ui) => result,
-            never = renew => never,
-        };
+        let result = steps::run(permit, step, &self.look, &self.cluster(), self.ui).await;
         drop(live);
         if result.is_err() && steps::is_repeated(step) {
             return Ok(result);
@@ -233,58 +241,61 @@ impl Runner<'_> {
         {
             self.access.forget(&row.address);
         }
+        if step.action != Action::TestWrite {
+            self.working.clear();
+        }
         self.ui.data(&render::result(step));
         self.history.steps.push(self.plan.steps.remove(0));
         Ok(Ok(()))
     }
 
-    fn preview(&mut self) {
-        render::preview(self.ui, &self.look.diagnosis, &self.plan);
-        self.report.warnings.extend(self.plan.warnings.iter().cloned());
-    }
-
-    /// Asks if the plan has a change or a risk that the user has not seen. Returns whether it had.
-    async fn confirm(&mut self) -> Result<bool> {
-        let is_known = |step: &Step| {
-            self.confirmed
-                .iter()
-                .any(|known| known.is_like(step) && (known.risk.is_some() || step.risk.is_none()))
-        };
-        let new: Vec<&Step> = self
+    /// Shows the plan if it has a change that the user has not seen, and returns the question for it.
+    fn preview(&mut self) -> Option<Question> {
+        let is_new = |step: &&Step| step.is_change() && !self.confirmed.iter().any(|known| known.is_like(step));
+        let worst: &Step = self
             .plan
             .steps
             .iter()
-            .filter(|step| step.is_change() && !is_known(step))
-            .collect();
-        if new.is_empty() {
-            return Ok(false);
-        }
-        let name = new
-            .iter()
-            .find(|step| step.risk.is_some())
-            .map(|step| match self.operation {
-                Operation::Restore { from, .. } => from.clone(),
-                _ => step.member.clone(),
-            });
-        self.preview();
-        let (ui, consent, what) = (self.ui.clone(), self.consent.clone(), self.operation.name());
-        // On another thread, so that Ctrl-C works.
-        let answer = tokio::task::spawn_blocking(move || ask(&ui, &consent, what, name.as_deref())).await;
-        answer.map_err(|error| Error::failed("cannot read the answer").caused_by(error))??;
+            .filter(is_new)
+            .min_by_key(|step| step.risk.is_none())?;
+        let name: Option<&String> = worst.risk.as_ref().map(|_| match self.operation {
+            Operation::Restore { from, .. } => from,
+            _ => &worst.member,
+        });
         self.confirmed.extend(self.plan.steps.iter().cloned());
-        Ok(true)
+        self.report.warnings.extend(self.plan.warnings.iter().cloned());
+        let consent: &Consent = self.consent?;
+        render::preview(self.ui, &self.look.diagnosis, &self.plan);
+        Some(question(consent, self.operation.name(), name))
+    }
+
+    /// A member that has just worked gets the time of a step for its answer.
+    async fn compare_data(&mut self) {
+        let mut wait = self.run.waiting();
+        self.note_working();
+        loop {
+            (self.look.facts, self.look.diagnosis) = self.access.diagnose().await;
+            if !self.note_working()
+                || wait
+                    .pause("for all members to answer", &self.look.diagnosis.summary())
+                    .await
+                    .is_err()
+            {
+                return;
+            }
+        }
     }
 
     async fn verify(&mut self) -> Result<()> {
         if self.operation.compares_data() {
-            (self.look.facts, self.look.diagnosis) = self.access.diagnose().await;
+            self.compare_data().await;
         }
         let diagnosis = &self.look.diagnosis;
         let has_failed = self.operation.leaves_problems(diagnosis, &self.cluster());
         self.plan
             .notes
             .extend(self.operation.unchecked(&self.look.facts, diagnosis));
-        if !self.has_begun && !has_failed {
+        if !self.run.has_begun() && !has_failed {
             self.ui.status("nothing to do");
         }
         self.ui.data(&render::verdict(diagnosis));
@@ -312,44 +323,26 @@ impl Runner<'_> {
     }
 
     fn into_report(self, result: Result<()>) -> Report {
-        let mut report = self.report;
-        (report.operation, report.dry_run, report.notes) =
-            (self.operation.name(), self.consent.dry_run.name(), self.plan.notes);
+        let (dry_run, mut report) = (self.dry_run(), self.report);
+        (report.operation, report.dry_run, report.notes) = (self.operation.name(), dry_run.name(), self.plan.notes);
         report.add_steps(&self.history.steps, true);
         report.add_steps(&self.plan.steps, false);
         report.set_status(&self.look.diagnosis);
-        report.error = result.err().map(|error| {
-            let error = match error.exit() {
-                Exit::Refused if self.has_begun => error.with_exit(Exit::Incomplete),
-                _ => error,
-            };
-            if self.has_begun {
-                error.hint("the same command continues from here")
-            } else {
-                error
-            }
-        });
+        report.error = result.err();
         report
     }
 }
 
-fn ask(ui: &Ui, consent: &Consent, what: &str, name: Option<&str>) -> Result<()> {
-    let flag = name.map_or_else(|| "--yes".to_owned(), |name| format!("--confirm={name}"));
-    let is_confirmed = match (name, consent.confirm.as_deref()) {
-        (None, given) if consent.yes || given.is_some() => true,
-        (Some(name), Some(given)) if name == given => true,
-        (Some(name), None) if ui.is_stdin_tty() => {
-            ui.confirm_by_name(&format!("Type {} to continue", escape(name)), name)?
-        }
-        (None, _) if ui.is_stdin_tty() => ui.confirm("Continue?")?,
-        _ => {
-            return Err(Error::refused(format!("{what} needs a confirmation with {flag}"))
-                .hint(format!("run '{}'", rerun([flag.as_str()]))));
-        }
-    };
-    if is_confirmed {
-        Ok(())
-    } else {
-        Err(Error::refused("cancelled"))
+/// `--yes` does not give a name.
+fn question(consent: &Consent, what: &str, name: Option<&String>) -> Question {
+    let text: String = name.map_or_else(
+        || "Continue?".to_owned(),
+        |name| format!("Type {} to continue", escape(name)),
+    );
+    let mut question = Question::new(what, text, consent.yes || consent.confirm.is_some());
+    question.flag = Some(name.map_or_else(|| "--yes".to_owned(), |name| format!("--confirm={name}")));
+    if let Some(name) = name {
+        (question.name, question.answer) = (Some(name.clone()), consent.confirm.as_ref().map(|given| given == name));
     }
+    question
 }

@@ -9,9 +9,8 @@ use std::{
 
 use upkeep::{
     Error, Result,
-    args::DryRun,
     input::reason,
-    signals::Signals,
+    maintenance::{Maintenance, Question},
     ui::{Live, Ui, human_bytes},
 };
 use upkeep_etcd::{
@@ -89,26 +88,33 @@ pub async fn save(
             "{name} has no quorum: the snapshot can lack the latest writes"
         ));
     }
-    if consent.dry_run != DryRun::None {
-        return Ok(None);
-    }
-    if path.exists() && ui.must_confirm(consent.yes, &format!("replacing {}", path.display()))? {
-        ui.confirm_or_cancel(&format!("Replace {}?", path.display()))?;
-    }
-    let mut signals = Signals::new();
+    let run = Maintenance::new(ui, consent.dry_run);
+    let question = path.exists().then(|| {
+        Question::new(
+            &format!("replacing {}", path.display()),
+            format!("Replace {}?", path.display()),
+            consent.yes,
+        )
+    });
+    run.run(async {
+        match run.begin(question).await? {
+            Some(_) => write(&client.patient(SILENCE), path, folder, ui).await.map(Some),
+            None => Ok(None),
+        }
+    })
+    .await
+}
+
+async fn write(client: &Client, path: &Path, folder: &Path, ui: &Ui) -> Result<Snapshot> {
     let mut part = Part::beside(path).map_err(|error| not_written(path, &error))?;
-    let client = client.patient(SILENCE);
-    let snapshot = tokio::select! {
-        snapshot = download(&client, &mut part, ui) => snapshot?,
-        exit = signals.next() => return Err(Error::new(exit, "interrupted; no snapshot was saved")),
-    };
+    let snapshot = download(client, &mut part, ui).await?;
     part.file
         .sync_all()
         .and_then(|()| fs::rename(&part.path, path))
         .map_err(|error| not_written(path, &error))?;
     // Windows cannot open a folder.
     drop(File::open(folder).and_then(|folder| folder.sync_all()));
-    Ok(Some(snapshot))
+    Ok(snapshot)
 }
 
 async fn download(client: &Client, part: &mut Part, ui: &Ui) -> Result<Snapshot> {

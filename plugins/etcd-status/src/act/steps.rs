@@ -5,6 +5,7 @@ use std::time::Duration;
 use futures::future::try_join_all;
 use upkeep::{
     Error, Exit, Result,
+    maintenance::Permit,
     ui::{Ui, human_bytes, plural},
 };
 use upkeep_etcd::{Id, client::Request};
@@ -22,7 +23,7 @@ const TEST_KEY: &str = "/kubectl-upkeep/test-write";
 const LIMIT: Duration = Duration::from_secs(10);
 
 /// The member that cannot answer during a step.
-pub fn busy(step: &Step) -> Option<Id> {
+fn busy(step: &Step) -> Option<Id> {
     match step.action {
         Action::Remove(id) | Action::Defragment { id, .. } => Some(id),
         _ => None,
@@ -32,22 +33,25 @@ pub fn busy(step: &Step) -> Option<Id> {
 /// Whether a step is tried again. etcd refuses member changes until its connections are 5 s old, and after a timeout
 /// only the next look shows the result.
 pub fn is_repeated(step: &Step) -> bool {
-    matches!(
-        step.action,
-        Action::Remove(_) | Action::AddLearner(_) | Action::Promote(_) | Action::Update(..) | Action::TestWrite
-    )
+    match step.action {
+        Action::Remove(_) | Action::AddLearner(_) | Action::Promote(_) | Action::Update(..) | Action::TestWrite => true,
+        Action::MoveLeader { .. }
+        | Action::Defragment { .. }
+        | Action::Compact(_)
+        | Action::Disarm
+        | Action::NameResource
+        | Action::Wait { .. }
+        | Action::OnNode(_) => false,
+    }
 }
 
-pub async fn run(step: &Step, look: &Look, cluster: &Cluster, wait: Duration, ui: &Ui) -> Result<()> {
-    let failed = || {
-        Error::failed(format!(
-            "cannot {}",
-            planned(step).split(';').next().unwrap_or_default()
-        ))
-    };
+pub async fn run(permit: Permit<'_>, step: &Step, look: &Look, cluster: &Cluster, ui: &Ui) -> Result<()> {
+    permit.step().await?;
+    let (wait, _) = permit.step_timeout;
+    let failed = || Error::failed(format!("this step has failed: {}", planned(step)));
     let send = async |link: Option<&Link>, request: Request, limit: Duration| match link
         .ok_or_else(|| cluster.no_access())?
-        .send(&request, limit)
+        .change(permit, &request, limit)
         .await
     {
         Err(fault) if !fault.to_string().contains("required revision has been compacted") => {
@@ -98,6 +102,10 @@ pub async fn run(step: &Step, look: &Look, cluster: &Cluster, wait: Duration, ui
                 .hint(format!("to see all resources: '{}'", own_command(&["usage"]))))
         }
         Action::Wait { .. } => Ok(()),
-        Action::OnNode(task) => node::Target::of(look, cluster, &step.member, wait)?.run(task, ui).await,
+        Action::OnNode(task) => {
+            node::Target::of(look, cluster, &step.member, wait)?
+                .run(permit, task, ui)
+                .await
+        }
     }
 }

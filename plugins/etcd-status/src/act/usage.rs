@@ -3,7 +3,6 @@
 use std::{cmp::Reverse, collections::BTreeMap, time::Duration};
 
 use upkeep::{Error, Result, ui::Ui};
-use upkeep_etcd::client::Request;
 
 use crate::{
     access::{Access, Look},
@@ -33,10 +32,7 @@ pub(super) async fn read(look: &Look, ui: &Ui) -> Result<Usage> {
     // An argument of etcdctl cannot contain the byte 0. So each page begins with the last key of the one before.
     let (mut last, mut limit, mut count): (Vec<u8>, u32, usize) = (vec![1], FEW, 0);
     loop {
-        let mut page = match link
-            .send(&Request::Keys(last.clone(), limit), Duration::from_secs(60))
-            .await
-        {
+        let mut page = match link.keys(last.clone(), limit, Duration::from_secs(60)).await {
             Ok(page) => page,
             Err(_) if limit > FEW => {
                 limit = FEW;

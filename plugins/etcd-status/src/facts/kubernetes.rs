@@ -68,6 +68,8 @@ pub struct Node {
     pub zone: Option<String>,
     /// `Talos (v1.10.0)`.
     pub os_image: String,
+    /// `machineID`. Can be empty.
+    pub machine_id: String,
     /// The keys of its labels.
     pub labels: BTreeSet<String>,
     /// The namespace and the name of its Machine in Cluster API.
@@ -101,6 +103,16 @@ impl Kubernetes {
         let all = by_pod.chain(nodes.map(|node| (&node.name, &node.ssh)));
         all.filter_map(|(node, address)| Some((node.clone(), address.clone()?)))
             .collect()
+    }
+
+    /// The machine IDs of the control plane nodes that report one.
+    pub(crate) fn machine_ids(&self) -> BTreeMap<String, String> {
+        let nodes = self
+            .control_planes
+            .iter()
+            .flatten()
+            .filter(|node| !node.machine_id.is_empty());
+        nodes.map(|node| (node.name.clone(), node.machine_id.clone())).collect()
     }
 
     /// Whether the kubelet of a worker may have created the pod of a sample without any etcd. Not if etcd runs on workers

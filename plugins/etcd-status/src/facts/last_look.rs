@@ -15,6 +15,9 @@ pub struct LastLook {
     pub at: Timestamp,
     /// The names of the nodes, with their addresses for SSH.
     pub nodes: BTreeMap<String, String>,
+    /// Their machine IDs. Lines of 0.3.0 have none.
+    #[serde(default, rename = "v2.machineIDs")]
+    pub machine_ids: BTreeMap<String, String>,
 }
 
 impl LastLook {

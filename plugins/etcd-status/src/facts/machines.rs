@@ -34,6 +34,8 @@ pub struct Machine {
 pub struct Local {
     /// Whether root has read them. Other users see no manifests and no data.
     pub is_root: bool,
+    /// `/etc/machine-id`.
+    pub machine_id: String,
     /// Whether a process of etcd runs.
     pub is_running: bool,
     /// The flags of that process, else those of the manifest.

@@ -112,7 +112,7 @@ impl Operation {
         match self {
             Self::Remove(name) | Self::Promote(name) | Self::Update(name, _) | Self::Replace(name, _) => Some(name),
             Self::Add(new) | Self::AddLearner(new) => Some(&new.name),
-            _ => None,
+            Self::MoveLeader(_) | Self::Defrag(_) | Self::Recover | Self::Restore { .. } => None,
         }
     }
 }

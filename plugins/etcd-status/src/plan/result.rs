@@ -11,7 +11,17 @@ const RECOVERED: [&str; 6] = ["M1", "M12", "L1", "C1", "C3", "C5"];
 
 impl Operation {
     pub(crate) fn is_recovery(&self) -> bool {
-        matches!(self, Self::Recover | Self::Restore { .. })
+        match self {
+            Self::Recover | Self::Restore { .. } => true,
+            Self::MoveLeader(_)
+            | Self::Remove(_)
+            | Self::Add(_)
+            | Self::AddLearner(_)
+            | Self::Promote(_)
+            | Self::Update(..)
+            | Self::Replace(..)
+            | Self::Defrag(_) => false,
+        }
     }
 
     /// Whether its result includes a comparison of the data.

@@ -169,6 +169,7 @@ impl Planner<'_> {
                 id: peer.id(),
                 size: peer.size,
                 in_use: peer.in_use,
+                blocks: self.cluster.margin().can_lose() == 0,
             },
         );
         Ok(())

@@ -29,6 +29,8 @@ pub enum Action {
         id: Id,
         size: u64,
         in_use: u64,
+        /// Whether the other voters have no quorum meanwhile.
+        blocks: bool,
     },
     Compact(i64),
     Disarm,
@@ -100,6 +102,22 @@ impl Step {
     /// Whether a confirmation of one covers the other. IDs and sizes in a preview are predictions.
     pub fn is_like(&self, other: &Self) -> bool {
         self.kind() == other.kind() && (self.member == other.member || matches!(self.action, Action::MoveLeader { .. }))
+    }
+
+    /// How many more voters can fail during or after it, if it costs one.
+    fn spare(&self) -> Option<usize> {
+        match self.action {
+            Action::Defragment { blocks, .. } => Some(usize::from(!blocks)),
+            _ => self.after.map(|after| after.can_lose()),
+        }
+    }
+
+    /// Whether it is more dangerous than the confirmed steps have shown.
+    pub fn exceeds(&self, confirmed: &[Self]) -> bool {
+        match confirmed.iter().find(|known| known.is_like(self)) {
+            Some(known) => (self.risk.is_some() && known.risk.is_none()) || self.spare() < known.spare(),
+            None => self.risk.is_some(),
+        }
     }
 
     /// Whether it changes something.

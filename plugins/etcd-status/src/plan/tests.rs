@@ -1,5 +1,7 @@
 //! Plans against the model of `what-if`, which knows the true state of each member.
 
+mod recover;
+
 use proptest::prelude::*;
 use upkeep_etcd::{
     Id, Member, Version,
@@ -222,4 +224,33 @@ fn a_learner_is_never_a_survivor() {
     );
     let refusal = restore::Restoring::of(&cluster, "cp2", &[], None).err();
     assert!(refusal.is_some_and(|error| error.to_string().starts_with("cp2 is a learner")));
+}
+
+#[test]
+fn consent_ends_if_members_leave_meanwhile() -> Result<()> {
+    let steps = |goal: &Goal, count: usize| {
+        plan(
+            goal,
+            &seen(&model(&vec![Liveness::Running; count], false), Id(0)),
+            &History::default(),
+        )
+    };
+    for (goal, before, now, has_grown) in [
+        (Goal::Defrag(None), 3, 2, true),
+        (Goal::Defrag(None), 2, 2, false),
+        (Goal::Defrag(None), 2, 3, false),
+        (goal(0, Id(1)), 4, 3, true),
+        (goal(0, Id(1)), 6, 5, true),
+        (goal(0, Id(1)), 3, 4, false),
+        (goal(1, Id(1)), 2, 1, true),
+        (goal(1, Id(1)), 3, 3, false),
+    ] {
+        let confirmed: Vec<Step> = steps(&goal, before)?.steps;
+        assert_eq!(
+            steps(&goal, now)?.steps.iter().any(|step| step.exceeds(&confirmed)),
+            has_grown,
+            "{goal:?} {before} {now}"
+        );
+    }
+    Ok(())
 }

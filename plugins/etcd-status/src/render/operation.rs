@@ -141,7 +141,8 @@ pub struct Report {
     pub(crate) operation: &'static str,
     pub(crate) dry_run: &'static str,
     steps: Vec<Line>,
-    pub(crate) warnings: Vec<String>,
+    /// Those of the preview.
+    pub warnings: Vec<String>,
     pub(crate) notes: Vec<String>,
     verdict: Option<Verdict>,
     findings: Vec<Finding>,

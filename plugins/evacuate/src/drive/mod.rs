@@ -6,6 +6,7 @@ mod begin;
 pub mod claim;
 pub mod cordon;
 pub mod fence;
+pub mod lease;
 pub mod lock;
 pub mod moves;
 pub mod patch;

@@ -68,7 +68,7 @@ pub async fn require(
         .user
         .as_deref()
         .map_or(String::new(), |user| format!(" (user {user:?} of the kubeconfig)"));
-    let error = Error::failed(format!("you lack permissions for this run{who}; nothing was changed"));
+    let error = Error::failed(format!("you lack permissions for this run{who}")).unchanged();
     let error = missing.into_iter().fold(error, |error, text| error.caused_by(text));
     Err(error.hint(format!(
         "ask for these permissions (docs/rbac has ClusterRoles for evacuate), or list yours with '{}'",

@@ -6,14 +6,14 @@ use etcd_status::{Access, Consent, Operation, Options, Row, State, Verdict};
 use upkeep::{Result, args::DryRun, ssh::SshArgs};
 
 use super::{
-    Work,
+    Permitted, Work,
     facts::{Etcd, Member, Scene},
     kubeadm::host_of,
 };
 
 impl Work<'_> {
     /// For a machine that is off, a kubeconfig is enough.
-    async fn access(&self, scene: &Scene) -> Result<Access> {
+    pub(super) async fn access(&self, scene: &Scene) -> Result<Access> {
         let mut ssh = self.options.ssh.clone();
         let uses_ssh = scene.machine.is_some() || ssh != SshArgs::default();
         // It takes each named machine for one of the control plane.
@@ -60,22 +60,12 @@ impl Work<'_> {
             doubt,
         })
     }
+}
 
-    /// The question of this run has covered it.
-    fn consent(&self, scene: &Scene) -> Consent {
-        Consent {
-            dry_run: DryRun::None,
-            yes: true,
-            confirm: scene.member(self.options).map(|member| member.name.clone()),
-            wait: self.options.limit,
-        }
-    }
-
+impl Permitted<'_> {
     pub(super) async fn operate(&self, scene: &Scene, operation: Operation) -> Result<()> {
-        // Its preview would repeat that of this run.
-        let (ui, said) = upkeep::ui::Ui::captured();
-        let report = etcd_status::operate(&self.access(scene).await?, &operation, &self.consent(scene), &ui).await;
-        said.stdout().lines().for_each(|line| self.ui.data(line));
+        let report = etcd_status::operate_within(self.permit, &self.access(scene).await?, &operation, &self.ui).await;
+        report.warnings.into_iter().for_each(|text| self.warn(text));
         report.error.map_or(Ok(()), Err)
     }
 
@@ -86,7 +76,13 @@ impl Work<'_> {
             .await?
             .folder()
             .join(format!("machines/{}.etcd.db", scene.name));
-        etcd_status::save_snapshot(&self.access(scene).await?, &file, None, &self.consent(scene), &self.ui)
+        let consent = Consent {
+            dry_run: DryRun::None,
+            yes: true,
+            confirm: None,
+            wait: self.options.limit,
+        };
+        etcd_status::save_snapshot(&self.access(scene).await?, &file, None, &consent, &self.ui)
             .await
             .map(drop)
     }

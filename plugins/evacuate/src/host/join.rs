@@ -7,7 +7,7 @@ use serde_json::json;
 use upkeep::{Error, Result, ssh::HostError, ui::list};
 
 use super::{
-    Work,
+    Permitted, Work,
     decide::join::shared_files,
     facts::{Saved, Scene},
     machine,
@@ -15,6 +15,52 @@ use super::{
 use crate::{drive::patch::post_params, facts::Ready};
 
 impl Work<'_> {
+    /// Runs the checks of kubeadm while the node still works.
+    pub(super) async fn check_join(&self, scene: &Scene) -> Result<()> {
+        let case = self.case(scene, &[]);
+        let configuration = case.join_configuration(case.identified()?, &Saved::default(), "unused.0000000000000000");
+        let output: Vec<u8> = machine::ask(&self.pinned(scene)?, &["preflight", &configuration.to_string()]).await?;
+        case.check_preflight(&String::from_utf8_lossy(&output))?;
+        if scene.is_control_plane(self.options) {
+            self.shared_keys(scene).await?;
+        }
+        Ok(())
+    }
+
+    /// An archive from another control plane node. It stays in memory.
+    pub(super) async fn shared_keys(&self, scene: &Scene) -> Result<Vec<u8>> {
+        let mut error = Error::refused(format!(
+            "node/{} needs the keys of another control plane node",
+            scene.name
+        ));
+        for node in scene
+            .others
+            .iter()
+            .filter(|node| node.is_control_plane && node.ready == Ready::True)
+        {
+            let mut donor = Scene {
+                name: node.name.clone(),
+                node: Some(node.clone()),
+                ..Scene::default()
+            };
+            donor.machine = Some(self.idle_machine(&donor).await);
+            match self
+                .case(&donor, &[])
+                .identified()
+                .map(|machine| shared_files(machine, self.kubeadm.has_own_etcd))
+            {
+                Ok(files) if files.contains(&"pki/ca.key") => {
+                    return Ok(machine::ask(&self.pinned(&donor)?, &[vec!["pack"], files].concat()).await?);
+                }
+                Ok(_) => error = error.caused_by(format!("node/{} has no pki/ca.key", node.name)),
+                Err(why) => error = error.caused_by(why),
+            }
+        }
+        Err(error.hint("give SSH access to one; with an external CA, join by hand"))
+    }
+}
+
+impl Permitted<'_> {
     pub(super) async fn join(&self, scene: &Scene) -> Result<()> {
         let (name, saved, case) = (
             &scene.name,
@@ -42,7 +88,7 @@ impl Work<'_> {
         if saved.is_control_plane {
             self.act(scene, &["unpack"], &self.shared_keys(scene).await?).await?;
         }
-        let token = self.patiently(name, async || self.create_token(name).await).await?;
+        let token = self.run.patiently(name, async || self.create_token(name).await).await?;
         let cluster =
             json!({"server": self.kubeadm.server, "certificate-authority-data": STANDARD.encode(&self.kubeadm.ca)});
         let discovery = json!({
@@ -57,7 +103,7 @@ impl Work<'_> {
             &case.join_configuration(machine, &saved, &token).to_string(),
             &discovery.to_string(),
         ];
-        let evidence = match machine::act(&self.host(scene), &machine.id, &words, b"", self.options.limit).await {
+        let evidence = match machine::act(self.permit, self.pinned(scene)?, &words, b"").await {
             Err(HostError::Script(evidence)) => evidence,
             // After a lost connection, kubeadm continues and needs the token. The next step or run deletes it.
             ended => return Ok(ended.map(drop)?),
@@ -72,18 +118,6 @@ impl Work<'_> {
         Err(Error::failed(format!("kubeadm join failed on node/{name}"))
             .caused_by(why)
             .hint(hint))
-    }
-
-    /// Runs the checks of kubeadm while the node still works.
-    pub(super) async fn check_join(&self, scene: &Scene) -> Result<()> {
-        let case = self.case(scene, &[]);
-        let configuration = case.join_configuration(case.identified()?, &Saved::default(), "unused.0000000000000000");
-        let output: Vec<u8> = self.act(scene, &["preflight", &configuration.to_string()], b"").await?;
-        case.check_preflight(&String::from_utf8_lossy(&output))?;
-        if scene.is_control_plane(self.options) {
-            self.shared_keys(scene).await?;
-        }
-        Ok(())
     }
 
     /// The kubelet takes it over. So the scheduler never sees the node without its taints.
@@ -110,41 +144,9 @@ impl Work<'_> {
         Ok(())
     }
 
-    /// An archive from another control plane node. It stays in memory.
-    pub(super) async fn shared_keys(&self, scene: &Scene) -> Result<Vec<u8>> {
-        let mut error = Error::refused(format!(
-            "node/{} needs the keys of another control plane node",
-            scene.name
-        ));
-        for node in scene
-            .others
-            .iter()
-            .filter(|node| node.is_control_plane && node.ready == Ready::True)
-        {
-            let mut donor = Scene {
-                name: node.name.clone(),
-                node: Some(node.clone()),
-                ..Scene::default()
-            };
-            donor.machine = Some(self.idle_machine(&donor).await);
-            match self
-                .case(&donor, &[])
-                .identified()
-                .map(|machine| shared_files(machine, self.kubeadm.has_own_etcd))
-            {
-                Ok(files) if files.contains(&"pki/ca.key") => {
-                    return self.act(&donor, &[vec!["pack"], files].concat(), b"").await;
-                }
-                Ok(_) => error = error.caused_by(format!("node/{} has no pki/ca.key", node.name)),
-                Err(why) => error = error.caused_by(why),
-            }
-        }
-        Err(error.hint("give SSH access to one; with an external CA, join by hand"))
-    }
-
     pub(super) async fn await_join(&self, scene: &Scene) -> Result<()> {
         let name = &scene.name;
-        self.patiently(name, async || self.delete_token(name).await).await?;
+        self.run.patiently(name, async || self.delete_token(name).await).await?;
         let lacks = async || match self
             .node(name)
             .await
@@ -156,7 +158,11 @@ impl Work<'_> {
         };
         self.wait(name, "become Ready", lacks).await?;
         // For example that of the encryption of Secrets.
-        let now = self.idle_machine(scene).await?.api_server_flags;
+        let now = self
+            .run
+            .patiently(name, async || Ok(self.idle_machine(scene).await?))
+            .await?
+            .api_server_flags;
         let lost: Vec<String> = scene
             .saved
             .iter()

@@ -7,8 +7,7 @@ use k8s_openapi::api::core::v1 as core;
 use kube::api::ListParams;
 use upkeep::{
     Result,
-    ssh::{Host, HostError},
-    ui::Waiting,
+    ssh::{Evidence, Host, HostError},
 };
 
 use super::{
@@ -116,15 +115,25 @@ impl Work<'_> {
     /// Each try waits for a few seconds on the machine.
     pub(super) async fn idle_machine(&self, scene: &Scene) -> std::result::Result<Machine, HostError> {
         let (host, socket) = (&self.host(scene), scene.saved.as_ref().map_or("", Saved::socket));
-        let mut line = Waiting::new(&self.ui, host.node());
+        let (mut wait, said) = (self.run.waiting(), "a step of another run is still at work");
         loop {
-            match machine::read(host, self.options, socket).await {
-                Err(error) if machine::is_busy(&error) && line.began.elapsed() < self.options.limit => {
-                    line.show("a step of another run is still at work")
-                }
-                result => return result,
+            if let Some(machine) = machine::read(host, self.options, socket).await? {
+                return Ok(machine);
             }
+            let busy = |_| {
+                HostError::Script(Evidence {
+                    node: scene.name.clone(),
+                    said: said.to_owned(),
+                    next: String::new(),
+                })
+            };
+            wait.pause(&format!("for {}", scene.name), said).await.map_err(busy)?;
         }
+    }
+
+    /// The machine that was read, and no other one.
+    pub(super) fn pinned(&self, scene: &Scene) -> Result<Host> {
+        Ok(self.host(scene).pinned(&self.case(scene, &[]).identified()?.id))
     }
 
     pub(super) fn host(&self, scene: &Scene) -> Host {

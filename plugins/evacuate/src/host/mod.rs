@@ -22,14 +22,20 @@ mod steps;
 mod token;
 mod waiting;
 
-use std::cell::{Cell, RefCell};
+use std::{cell::RefCell, ops::Deref};
 
 use upkeep::{
-    Error, Exit, Result, args::DryRun, client::Connection, output::Format, pods::NodePods, ssh::Hosts, ui::Ui,
+    Exit, Result,
+    client::Connection,
+    maintenance::{Maintenance, Permit},
+    output::Format,
+    pods::NodePods,
+    ssh::Hosts,
+    ui::Ui,
 };
 
 use self::{
-    decide::{Case, Next, Skip, Step},
+    decide::{Case, Next, Step},
     facts::{Kubeadm, Scene},
     report::Report,
 };
@@ -57,18 +63,28 @@ struct Work<'a> {
     saving: RunBackup,
     kubeadm: Kubeadm,
     report: &'a RefCell<Report>,
-    /// The engine handles signals itself, because it has surges to undo.
-    is_draining: Cell<bool>,
-    /// Why no further step may begin, while the engine finishes.
-    stop: RefCell<Option<Error>>,
-    has_begun: Cell<bool>,
+    run: &'a Maintenance,
+}
+
+/// A run that may change nodes.
+struct Permitted<'a> {
+    work: &'a Work<'a>,
+    permit: Permit<'a>,
+}
+
+impl<'a> Deref for Permitted<'a> {
+    type Target = Work<'a>;
+
+    fn deref(&self) -> &Work<'a> {
+        self.work
+    }
 }
 
 /// The work on one node.
 struct Job {
     scene: Scene,
     next: Next,
-    confirmed: Vec<Step>,
+    confirmed: Next,
     done: Vec<Step>,
     /// Whether no step has run since `scene` was read.
     is_fresh: bool,
@@ -82,7 +98,13 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
         .via
         .is_pod()
         .then(|| NodePods::new(connection, &options.kube, &options.via));
+    let mut run = Maintenance::new(ui, drain.dry_run);
+    (run.step_timeout, run.timeout, run.take_over) =
+        ((options.limit, "--step-timeout"), time.left(), drain.take_over.clone());
     let work = async {
+        if pods.is_some() {
+            run.listen().await;
+        }
         let mut work = Work {
             connection,
             drain,
@@ -101,16 +123,14 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
             saving: RunBackup::new(connection),
             kubeadm: Kubeadm::default(),
             report: &report,
-            is_draining: Cell::new(false),
-            stop: RefCell::default(),
-            has_begun: Cell::new(false),
+            run: &run,
         };
-        work.run().await.map_err(|error| work.ended(error))
+        work.run().await
     };
-    let result = match &pods {
-        Some(pods) => pods.around(ui, work).await,
-        None => work.await,
-    };
+    let result = run.run(work).await.and_then(|()| report.borrow().check_known());
+    if let Some(pods) = &pods {
+        pods.delete_all(ui).await;
+    }
     report.borrow().print(ui, drain.format, result.as_ref().err())?;
     result.map(|()| Exit::Done)
 }
@@ -129,23 +149,11 @@ impl Work<'_> {
         let mut jobs = self.jobs(scenes)?;
         let namespaces = time.within(READING, self.preview(&jobs)).await?;
         let velero = self.options.velero.plan(self.connection, &namespaces, &self.ui).await?;
-        if self.drain.dry_run == DryRun::None {
-            self.confirm(&jobs).await?;
-            self.guarded(&mut jobs, velero).await?;
-        } else {
+        let Some(permit) = self.run.begin(self.questions(&jobs)).await? else {
             self.ui.status("nothing was changed (dry run)");
-        }
-        match jobs.iter().any(|job| job.next.skip == Some(Skip::Unknown)) {
-            true => {
-                self.has_begun.set(false);
-                Err(Error::new(
-                    Exit::Incomplete,
-                    "cannot determine for every node whether it needs a reboot",
-                )
-                .hint("install needs-restarting or unattended-upgrades there, or remove --if-needed"))
-            }
-            false => Ok(()),
-        }
+            return Ok(());
+        };
+        Permitted { work: self, permit }.all(&mut jobs, velero).await
     }
 
     fn case<'c>(&'c self, scene: &'c Scene, done: &'c [Step]) -> Case<'c> {
@@ -156,18 +164,6 @@ impl Work<'_> {
             done,
             earlier: &[],
         }
-    }
-
-    fn ended(&self, error: Error) -> Error {
-        let error = match error.exit() {
-            _ if !self.has_begun.get() => return error,
-            Exit::Refused | Exit::Failed | Exit::Usage => error.with_exit(Exit::Incomplete),
-            _ => error,
-        };
-        // That of a later batch speaks only for its own part.
-        error
-            .reworded(|text| text.replace("; nothing was changed", ""))
-            .hint("the same command continues from here")
     }
 
     fn warn(&self, text: String) {

@@ -7,14 +7,14 @@ use upkeep::{
 };
 
 use super::{
-    Work,
+    Permitted,
     decide::reboot::{is_off, missing},
     facts::{Reboot, Scene},
     machine,
 };
 use crate::{facts::Ready, rules::commands};
 
-impl Work<'_> {
+impl Permitted<'_> {
     pub(super) async fn before_reboot(&self, scene: &Scene) -> Result<()> {
         let command = self.options.before_reboot.as_deref().unwrap_or_default();
         let ended = self.act(scene, &["run_command"], command.as_bytes()).await;
@@ -44,11 +44,10 @@ impl Work<'_> {
         };
         self.store(scene, &record).await?;
         match machine::act(
-            &self.host(scene),
-            &machine.id,
+            self.permit,
+            self.pinned(scene)?,
             &["power", verb, &machine.boot_id],
             b"",
-            self.options.limit,
         )
         .await
         {
@@ -59,7 +58,8 @@ impl Work<'_> {
 
     async fn store(&self, scene: &Scene, record: &Reboot) -> Result<()> {
         let Some(node) = &scene.node else { return Ok(()) };
-        self.patiently(&scene.name, async || self.record(&node.uid, record).await)
+        self.run
+            .patiently(&scene.name, async || self.record(&node.uid, record).await)
             .await
     }
 

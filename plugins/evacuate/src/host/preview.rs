@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use futures::future::try_join_all;
 use upkeep::{
-    Error, Exit, Result,
+    Error, Result,
     access::Right,
     args::DryRun,
     lock::lease,
+    maintenance::Question,
     ui::{list, plural},
 };
 
@@ -47,7 +48,7 @@ impl Work<'_> {
                     earlier.extend(next.skip.is_none().then(|| scene.name.clone()));
                     jobs.push(Job {
                         scene,
-                        confirmed: next.steps.clone(),
+                        confirmed: next.clone(),
                         next,
                         done: Vec::new(),
                         is_fresh: false,
@@ -73,7 +74,7 @@ impl Work<'_> {
             if options.names.is_empty() {
                 continue;
             }
-            let mut plan = Plan::make(self.connection, options, None, self.time, &self.ui).await?;
+            let mut plan = Plan::make(self.connection, options, None, self.run.identity(), self.time, &self.ui).await?;
             warnings.extend([plan.waive(&HANDLED), plan.dangers(&self.ui)].concat());
             plan.check(&self.ui)?;
             pods += plan.pods().len();
@@ -143,36 +144,31 @@ impl Work<'_> {
     }
 
     /// People mistake a reset for a reboot, and one cluster for another.
-    pub(super) async fn confirm(&self, jobs: &[Job]) -> Result<()> {
-        let (ui, operation) = (&self.ui, self.options.operation);
+    pub(super) fn questions(&self, jobs: &[Job]) -> Vec<Question> {
         let changed: Vec<&Job> = jobs
             .iter()
             .filter(|job| job.next.steps.iter().any(|step| step.is_checked()))
             .collect();
-        if changed.is_empty() {
-            return Ok(());
-        }
-        if operation.resets() {
-            self.saving
-                .prepare()
-                .await
-                .map_err(|error| error.with_exit(Exit::Refused))?;
-        }
-        if !ui.must_confirm(self.drain.yes, &format!("--{}", operation.name()))? {
-            return Ok(());
-        }
-        let (cluster, nodes) = (&self.connection.server, plural(changed.len(), "node"));
+        let (operation, cluster, nodes) = (
+            self.options.operation,
+            &self.connection.server,
+            plural(changed.len(), "node"),
+        );
+        let ask = |text: String| Question::new(&format!("--{}", operation.name()), text, self.drain.yes);
+        let by_name = |job: &Job| {
+            let mut question: Question = ask(format!(
+                "This resets node/{} of {cluster}. Type its name",
+                job.scene.name
+            ));
+            question.name = Some(job.scene.name.clone());
+            question
+        };
         match operation {
-            Operation::Reboot => ui.confirm_or_cancel(&format!("Reboot {nodes} of {cluster}?")),
-            Operation::Shutdown => ui.confirm_or_cancel(&format!("Power off {nodes} of {cluster}?")),
-            _ => changed.iter().map(|job| &job.scene.name).try_for_each(|name| {
-                match ui.confirm_by_name(&format!("This resets node/{name} of {cluster}. Type its name"), name)? {
-                    true => Ok(()),
-                    false => Err(Error::refused(format!(
-                        "cancelled, because the answer was not {name:?}; nothing was changed"
-                    ))),
-                }
-            }),
+            _ if changed.is_empty() => Vec::new(),
+            Operation::Reboot => vec![ask(format!("Reboot {nodes} of {cluster}?"))],
+            Operation::Shutdown => vec![ask(format!("Power off {nodes} of {cluster}?"))],
+            Operation::PruneImages => vec![ask(format!("Remove the unused images of {nodes}?"))],
+            Operation::Reset | Operation::Rejoin => changed.into_iter().map(by_name).collect(),
         }
     }
 }

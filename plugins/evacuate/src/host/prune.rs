@@ -3,14 +3,14 @@
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use upkeep::{
     Error, Result,
-    args::DryRun,
     machine::runtime_of,
+    maintenance::Question,
     ui::{human_bytes, plural},
 };
 
 use super::{
-    Work,
-    decide::{Next, Step, images::Judged},
+    Permitted, Work,
+    decide::{Step, images::Judged},
     facts::Scene,
     machine, report,
 };
@@ -50,26 +50,25 @@ impl Work<'_> {
                 ));
             }
             let mut report = self.report.borrow_mut();
-            report.add(
-                &self.case(scene, &[]),
-                &Next {
-                    steps: vec![Step::PruneImages],
-                    ..Next::default()
-                },
-            );
+            report.add(&self.case(scene, &[]), &self.case(scene, &[]).next()?);
             report.set_images(&scene.name, images.clone());
             report::images(&self.ui, &scene.name, images, self.drain.format);
         }
         let removed = || all.iter().flat_map(|images| unused(images));
-        if self.drain.dry_run != DryRun::None {
+        let question = removed().next().map(|_| {
+            Question::new(
+                "--prune-images",
+                format!("Remove {}?", amount(removed())),
+                self.drain.yes,
+            )
+        });
+        let Some(permit) = self.run.begin(question).await? else {
             self.ui
                 .status(&format!("{} would be removed (dry run)", amount(removed())));
             return Ok(());
-        }
-        if removed().count() > 0 && self.ui.must_confirm(self.drain.yes, "--prune-images")? {
-            self.ui.confirmed(format!("Remove {}?", amount(removed()))).await?;
-        }
-        let work = stream::iter(scenes.iter().zip(all)).map(|(scene, images)| self.remove_images(scene, images));
+        };
+        let permitted = Permitted { work: self, permit };
+        let work = stream::iter(scenes.iter().zip(all)).map(|(scene, images)| permitted.remove_images(scene, images));
         let mut errors: Vec<Error> = work
             .buffered(AT_ONCE)
             .filter_map(async |result| result.err())
@@ -87,7 +86,9 @@ impl Work<'_> {
         images.used.extend(self.images_of_pods(&scene.name).await?);
         case.judge(images)
     }
+}
 
+impl Permitted<'_> {
     /// A pod can have started since the preview. Runtimes also remove an image that is in use.
     async fn remove_images(&self, scene: &Scene, mut images: Vec<Judged>) -> Result<()> {
         let name = &scene.name;
@@ -106,9 +107,13 @@ impl Work<'_> {
             .into_iter()
             .chain(unused(&images).map(|one| one.image.id.as_str()))
             .collect();
-        self.has_begun.set(true);
+        self.permit.step().await?;
         let said = self.act(scene, &words, b"").await?;
-        let left = machine::images(&self.host(scene)).await?.all;
+        let left = self
+            .run
+            .patiently(name, async || machine::images(&self.host(scene)).await)
+            .await?
+            .all;
         images
             .iter_mut()
             .for_each(|one| one.removed = left.iter().all(|image| image.id != one.image.id));

@@ -10,7 +10,7 @@ use kube::{Api, ResourceExt as _, api::Patch};
 use serde_json::json;
 use upkeep::{Result, error::status, lock::lease::NAMESPACE};
 
-use super::{Work, facts::Reboot};
+use super::{Permitted, Work, facts::Reboot};
 use crate::drive::patch::{params, post_params, unchanged};
 
 const PREFIX: &str = "v1.kubectl-upkeep/";
@@ -25,31 +25,38 @@ impl Work<'_> {
         )
     }
 
-    pub(super) async fn records(&self) -> Result<BTreeMap<String, Reboot>> {
+    async fn round(&self) -> Result<Lease> {
         if !self.options.operation.cuts_power() {
-            return Ok(BTreeMap::new());
+            return Ok(Lease::default());
         }
         let (api, name) = self.lease();
-        let lease = self.explained(api.get_opt(&name).await)?.unwrap_or_default();
-        let read = lease.annotations().iter().filter_map(|(key, text)| {
-            Some((
-                key.strip_prefix(PREFIX)?.to_owned(),
-                serde_json::from_str::<Reboot>(text).ok()?,
-            ))
-        });
-        let mut records: BTreeMap<String, Reboot> = read.collect();
-        // A round through a large pool can itself take longer.
-        if records
-            .values()
-            .all(|record| Timestamp::now().duration_since(record.since) > KEPT)
-            && !records.is_empty()
-        {
-            records.clear();
-            if self.drain.dry_run == upkeep::args::DryRun::None {
-                self.explained(api.delete(&name, &unchanged(&lease)).await)?;
-            }
+        Ok(self.explained(api.get_opt(&name).await)?.unwrap_or_default())
+    }
+
+    pub(super) async fn records(&self) -> Result<BTreeMap<String, Reboot>> {
+        Ok(current(&self.round().await?).unwrap_or_default())
+    }
+}
+
+/// Nothing if the round is too old. One through a large pool can itself take longer.
+fn current(lease: &Lease) -> Option<BTreeMap<String, Reboot>> {
+    let read = |(key, text): (&String, &String)| {
+        Some((key.strip_prefix(PREFIX)?.to_owned(), serde_json::from_str(text).ok()?))
+    };
+    let records: BTreeMap<String, Reboot> = lease.annotations().iter().filter_map(read).collect();
+    let latest: Option<Timestamp> = records.values().map(|record| record.since).max();
+    latest
+        .is_none_or(|at| Timestamp::now().duration_since(at) <= KEPT)
+        .then_some(records)
+}
+
+impl Permitted<'_> {
+    pub(super) async fn forget_old_round(&self) -> Result<()> {
+        let ((api, name), lease) = (self.lease(), self.round().await?);
+        if current(&lease).is_none() {
+            self.explained(api.delete(&name, &unchanged(&lease)).await)?;
         }
-        Ok(records)
+        Ok(())
     }
 
     pub(super) async fn record(&self, uid: &str, record: &Reboot) -> Result<()> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use upkeep::{
-    Error, Result,
+    Error, Exit, Result,
     args::DryRun,
     output::{Format, outcome},
     ui::{Ui, escape, human_bytes, list},
@@ -88,6 +88,18 @@ impl Report {
         if let Some(row) = self.nodes.iter_mut().find(|row| row.name == node) {
             row.images = Some(images);
         }
+    }
+
+    /// Fails if `--if-needed` has left out a node.
+    pub fn check_known(&self) -> Result<()> {
+        if self.nodes.iter().all(|row| row.skipped != Some(Skip::Unknown)) {
+            return Ok(());
+        }
+        Err(Error::new(
+            Exit::Incomplete,
+            "cannot determine for every node whether it needs a reboot",
+        )
+        .hint("install needs-restarting or unattended-upgrades there, or remove --if-needed"))
     }
 
     pub fn print(&self, ui: &Ui, format: Format, error: Option<&Error>) -> Result<()> {

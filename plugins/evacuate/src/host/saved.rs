@@ -14,6 +14,7 @@ use super::{
     Work,
     decide::join::extra_files,
     facts::{ENDPOINT, Node, Saved, Scene, Stage},
+    machine,
 };
 use crate::drive::undo::undone;
 
@@ -38,7 +39,10 @@ impl Work<'_> {
                 .into_iter()
                 .chain(machine.files.iter().map(String::as_str))
                 .collect();
-            let archive = backup.save_file(&format!("machines/{name}.tar.gz"), &self.act(scene, &words, b"").await?)?;
+            let archive = backup.save_file(
+                &format!("machines/{name}.tar.gz"),
+                &machine::ask(&self.pinned(scene)?, &words).await?,
+            )?;
             // Otherwise, an earlier backup has the complete files.
             if machine.stage != Stage::Changed || saved.archive.is_none() {
                 (saved.archive, saved.extra_files) = (Some(archive), extra_files(machine));

@@ -3,22 +3,24 @@
 use etcd_status::Operation as EtcdOperation;
 use upkeep::{Error, Result, output::Format};
 
-use super::{Job, Work, decide::Step, facts::Scene, machine, report};
+use super::{Job, Permitted, decide::Step, facts::Scene, machine, report};
 use crate::{drive::removal::remove, rules::options::Options};
 
-impl Work<'_> {
+impl Permitted<'_> {
     /// Makes steps until one is not wanted.
     pub(super) async fn advance(&self, job: &mut Job, is_wanted: fn(Step) -> bool) -> Result<()> {
         while let Some(&step) = job.next.steps.first() {
             if step.is_checked() && !job.is_fresh {
+                if matches!(step, Step::Drain | Step::Reboot | Step::Shutdown | Step::RemoveMember) {
+                    self.await_kured().await?;
+                }
                 self.decide_again(job).await?;
                 continue;
             }
             if !is_wanted(step) {
                 break;
             }
-            self.stop.borrow().clone().map_or(Ok(()), Err)?;
-            self.has_begun.set(true);
+            self.permit.step().await?;
             self.make(step, &mut job.scene).await?;
             self.report.borrow_mut().finish(&self.case(&job.scene, &job.done), step);
             if let Some(result) = report::result(step) {
@@ -33,14 +35,16 @@ impl Work<'_> {
     async fn decide_again(&self, job: &mut Job) -> Result<()> {
         let name = &job.scene.name;
         let (scene, next) = self
+            .run
             .patiently(name, async || {
                 let scene = self.look_again(&job.scene).await?;
                 let next = self.case(&scene, &job.done).next()?;
+                self.case(&scene, &job.done).check_risk(&next, &job.confirmed)?;
                 Ok((scene, next))
             })
             .await?;
         self.case(&scene, &job.done)
-            .check_consent(&next, &job.scene, &job.confirmed)?;
+            .check_consent(&next, &job.scene, &job.confirmed.steps)?;
         next.warnings
             .iter()
             .filter(|_| self.options.operation.cuts_power())
@@ -75,7 +79,8 @@ impl Work<'_> {
             Step::Join => self.join(scene).await?,
             Step::AwaitJoin => self.await_join(scene).await?,
             Step::Uncordon => {
-                self.patiently(&scene.name, async || self.uncordon(&scene.name).await)
+                self.run
+                    .patiently(&scene.name, async || self.uncordon(&scene.name).await)
                     .await?
             }
             Step::Finish => drop(self.act(scene, &["finish"], b"").await?),
@@ -86,15 +91,7 @@ impl Work<'_> {
 
     /// Runs a function of `act.sh` on the machine that was read.
     pub(super) async fn act(&self, scene: &Scene, words: &[&str], data: &[u8]) -> Result<Vec<u8>> {
-        let case = self.case(scene, &[]);
-        Ok(machine::act(
-            &self.host(scene),
-            &case.identified()?.id,
-            words,
-            data,
-            self.options.limit,
-        )
-        .await?)
+        Ok(machine::act(self.permit, self.pinned(scene)?, words, data).await?)
     }
 
     async fn remove_member(&self, scene: &Scene) -> Result<()> {
@@ -127,7 +124,7 @@ impl Work<'_> {
     async fn clean_network(&self, scene: &Scene) -> Result<()> {
         let unsure = upkeep_cni::act::reset::clean(
             self.connection,
-            &self.host(scene),
+            &self.pinned(scene)?,
             self.saving.backup().await?,
             &self.ui,
         )

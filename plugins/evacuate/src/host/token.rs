@@ -9,7 +9,7 @@ use kube::{
 use ring::{digest, rand};
 use upkeep::{Error, Result};
 
-use super::{Work, records::is_missing};
+use super::{Permitted, records::is_missing};
 use crate::drive::patch::post_params;
 
 /// kubeadm itself gives up earlier. It matters only if this program is killed.
@@ -27,7 +27,7 @@ fn token_id(node: &str) -> String {
     token_text(&digest::digest(&digest::SHA256, node.as_bytes()).as_ref()[..6])
 }
 
-impl Work<'_> {
+impl Permitted<'_> {
     pub(super) async fn create_token(&self, node: &str) -> Result<String> {
         let random = rand::generate::<[u8; 16]>(&rand::SystemRandom::new())
             .map_err(|_| Error::failed("the system gives no random numbers"))?;

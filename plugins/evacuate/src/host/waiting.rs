@@ -1,64 +1,69 @@
-//! Waits that outlast an API server which restarts, and say what they wait for.
+//! What a run waits for between its steps: a node, kured, and `--gate`.
 
 use std::time::Duration;
 
-use upkeep::{
-    Error, Exit, Result,
-    ui::{Waiting, human_duration},
-};
+use jiff::Timestamp;
+use k8s_openapi::api::apps::v1::DaemonSet;
+use kube::{ResourceExt as _, api::ListParams};
+use upkeep::{Error, Result, error::status, ui::Waiting};
 
 use super::Work;
+use crate::preflight::other_managers::{KURED_LOCK, kured_holds};
 
-const POLL: Duration = Duration::from_millis(500);
-/// For so long, an error can be the result of the last step: an election, an unmount, a load balancer.
-const SETTLING: Duration = Duration::from_secs(60);
-/// A connection to a machine that has lost its power gives no error.
-const SILENCE: Duration = Duration::from_secs(30);
+/// A gate can be expensive.
+const GATE_PAUSE: Duration = Duration::from_secs(2);
+
+/// The lock of kured. Tenants can annotate a DaemonSet, but cannot run one with the processes of the nodes.
+struct KuredLock(Option<String>);
+
+impl From<DaemonSet> for KuredLock {
+    fn from(set: DaemonSet) -> Self {
+        let has_host = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()?.host_pid) == Some(true);
+        let is_trusted = set.namespace().as_deref() == Some("kube-system")
+            || (has_host && set.status.as_ref().is_some_and(|status| status.number_ready > 0));
+        Self(set.annotations().get(KURED_LOCK).filter(|_| is_trusted).cloned())
+    }
+}
 
 impl Work<'_> {
-    /// Until `missing` returns nothing. `goal` follows "did not": `return`.
+    /// `goal` follows "to": `return`.
     pub(super) async fn wait(
         &self,
         node: &str,
         goal: &str,
         missing: impl AsyncFn() -> Result<Option<String>>,
     ) -> Result<()> {
-        let mut line = Waiting::new(&self.ui, node);
-        loop {
-            let why = match tokio::time::timeout(SILENCE, missing()).await {
-                Ok(Ok(None)) => return Ok(()),
-                Ok(Ok(Some(why))) => why,
-                Ok(Err(error)) => error.to_string(),
-                Err(_) => "no response".to_owned(),
-            };
-            if line.began.elapsed() > self.options.limit {
-                let error = self.expired(&format!("node/{node} did not {goal}")).caused_by(why);
-                return Err(error.hint("check its console, or 'journalctl -b -u kubelet' on it"));
-            }
-            line.show(&why);
-            tokio::time::sleep(POLL).await;
+        let ended = self.run.wait(&format!("{node} to {goal}"), missing).await;
+        ended.map_err(|error| error.hint("check its console, or 'journalctl -b -u kubelet' on it"))
+    }
+
+    /// A lock that names no node, such as `manual`, only keeps kured from rebooting.
+    pub(super) async fn await_kured(&self) -> Result<()> {
+        if self.options.is_powered_off || self.options.ignores("Kured") {
+            return Ok(());
         }
-    }
-
-    pub(super) fn expired(&self, what: &str) -> Error {
-        Error::new(
-            Exit::Deadline,
-            format!("{what} within {} (--step-timeout)", human_duration(self.options.limit)),
-        )
-    }
-
-    /// Repeats work that fails after the first change.
-    pub(super) async fn patiently<T>(&self, node: &str, work: impl AsyncFn() -> Result<T>) -> Result<T> {
-        let mut line = Waiting::new(&self.ui, node);
-        loop {
-            match work().await {
-                Err(error) if self.has_begun.get() && line.began.elapsed() < SETTLING.min(self.options.limit) => {
-                    line.show(&error.to_string())
+        let holder = async || {
+            let locks: Vec<KuredLock> = match self.lists.all::<DaemonSet, KuredLock>(ListParams::default()).await {
+                Err(error) if status(&error).is_some_and(|status| status.code == 403) => {
+                    self.warn("cannot check the lock of kured: you may not list DaemonSets".to_owned());
+                    Vec::new()
                 }
-                result => return result,
+                answer => self.explained(answer)?,
+            };
+            for lock in locks.into_iter().filter_map(|lock| lock.0) {
+                if let Some(node) = self
+                    .nodes()
+                    .await?
+                    .iter()
+                    .find(|node| kured_holds(&lock, &node.name, Timestamp::now().as_second()))
+                {
+                    return Ok(Some(format!("it holds its lock for node/{}", node.name)));
+                }
             }
-            tokio::time::sleep(POLL * 2).await;
-        }
+            Ok(None)
+        };
+        let ended = self.run.wait("kured", holder).await;
+        ended.map_err(|error| error.hint("if its lock is stuck, add --ignore-preflight-errors=Kured"))
     }
 
     /// `--gate`. `done` are the nodes of the last batch.
@@ -88,11 +93,11 @@ impl Work<'_> {
                 match output.status.code() {
                     Some(0) => return Ok(()),
                     Some(126 | 127) => return Err(Error::failed("cannot run --gate").caused_by(&last)),
-                    _ => tokio::time::sleep(POLL * 4).await,
+                    _ => tokio::time::sleep(GATE_PAUSE).await,
                 }
             }
         };
         let ended = tokio::time::timeout(self.options.limit, tries).await;
-        ended.map_err(|_| self.expired("--gate did not succeed").caused_by(last))?
+        ended.map_err(|_| self.run.gave_up("for --gate").caused_by(last))?
     }
 }

@@ -28,11 +28,25 @@ impl Operation {
 
     /// Whether it can run `kubeadm reset`.
     pub fn resets(self) -> bool {
-        matches!(self, Self::Reset | Self::Rejoin)
+        match self {
+            Self::Reset | Self::Rejoin => true,
+            Self::Reboot | Self::Shutdown | Self::PruneImages => false,
+        }
     }
 
     pub fn cuts_power(self) -> bool {
-        matches!(self, Self::Reboot | Self::Shutdown)
+        match self {
+            Self::Reboot | Self::Shutdown => true,
+            Self::Reset | Self::Rejoin | Self::PruneImages => false,
+        }
+    }
+
+    /// Whether the node works afterwards.
+    pub fn returns(self) -> bool {
+        match self {
+            Self::Reboot | Self::Rejoin | Self::PruneImages => true,
+            Self::Shutdown | Self::Reset => false,
+        }
     }
 }
 

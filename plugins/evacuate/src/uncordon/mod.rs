@@ -154,7 +154,7 @@ impl Bench {
     }
 
     fn refused(&self) -> Error {
-        let error = Error::refused("refused to restore the nodes; nothing was changed");
+        let error = Error::refused("refused to restore the nodes").unchanged();
         let reasons = self.left.iter().filter_map(|row| row.reason.as_ref());
         reasons.fold(error, Error::caused_by)
     }

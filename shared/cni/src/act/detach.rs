@@ -5,12 +5,9 @@ use std::time::{Duration, Instant};
 use upkeep::ssh::{Host, Script};
 
 use super::{Cleaner, ROUNDS, STEP, node, reasons};
-use crate::{
-    decide::{
-        plan::sandboxes::remove_stopped,
-        removal::{NodePlan, outcome::Reason},
-    },
-    gather,
+use crate::decide::{
+    plan::sandboxes::remove_stopped,
+    removal::{NodePlan, outcome::Reason},
 };
 
 /// Succeeds if no process has one of the names in the input.
@@ -28,7 +25,7 @@ impl Cleaner<'_> {
         let mut last = Reason::new("its agent writes the CNI configuration again");
         for round in 0..ROUNDS {
             node::idle(host, STEP, self.ui).await?;
-            let (machine, output) = gather::node::read_with_output(host, self.patterns, self.limit).await;
+            let (machine, output) = self.read(host).await;
             let local = machine.local?;
             let now = self.removal.on(host.node(), &local);
             if let Some(refusal) = now.refusals.into_iter().next() {
@@ -41,6 +38,9 @@ impl Cleaner<'_> {
             }
             if round == 0 {
                 self.save(host, (&local, &output), &now.files, name).await?;
+            }
+            if self.signal.get().is_some() {
+                return Err(super::interrupted());
             }
             last = match node::apply(host, &batches, STEP).await {
                 Ok(failures) => reasons(failures).pop().unwrap_or(last),

@@ -10,7 +10,13 @@ mod saved;
 use std::{cell::Cell, collections::BTreeMap, slice, time::Duration};
 
 use tokio::sync::{OnceCell, Semaphore};
-use upkeep::{Exit, backup::Backup, client::Connection, ssh::Host, ui::Ui};
+use upkeep::{
+    Exit,
+    backup::Backup,
+    client::Connection,
+    ssh::{Host, HostError},
+    ui::Ui,
+};
 
 use self::node::{Failure, SwitchedOff};
 pub use self::saved::{names, write as write_backup};
@@ -23,12 +29,14 @@ use crate::{
             preview::important,
         },
     },
-    facts::Local,
+    facts::{Local, Machine},
     gather::{self, node::Seen},
 };
 
 /// How many steps are made on a node. Other programs can change it at the same time.
 const ROUNDS: usize = 5;
+/// How often a node is read if it does not answer in time.
+const READINGS: usize = 3;
 /// The time limit of a step. A container runtime can need half a minute for each pod, and a node can have hundreds.
 const STEP: Duration = Duration::from_secs(900);
 
@@ -96,6 +104,20 @@ impl Cleaner<'_> {
         saved::write(self.backup, name, &saved).map_err(Reason::from)
     }
 
+    /// One slow answer does not fail a step that has worked.
+    async fn read(&self, host: &Host) -> (Machine, Vec<u8>) {
+        let mut tries = 1..READINGS;
+        loop {
+            let read = gather::node::read_with_output(host, self.patterns, self.limit).await;
+            if !matches!(read.0.local, Err(HostError::TimedOut(_)))
+                || self.signal.get().is_some()
+                || tries.next().is_none()
+            {
+                return read;
+            }
+        }
+    }
+
     async fn remove(&self, host: &Host, plan: &NodePlan, name: &str, mut seen: Option<&Seen>) -> Left {
         let mut left = plan.counts.clone();
         let mut said: Vec<Reason> = Vec::new();
@@ -115,7 +137,7 @@ impl Cleaner<'_> {
             (self.at)(host.node(), "reading");
             let (machine, output) = match seen.take().and_then(|seen| seen.again(host)) {
                 Some(read) => read,
-                None => gather::node::read_with_output(host, self.patterns, self.limit).await,
+                None => self.read(host).await,
             };
             let unread = important(slice::from_ref(&machine), self.removal.target);
             let Some(local) = machine.local.ok().filter(|local| local.is_root) else {

@@ -47,7 +47,7 @@ pub async fn read<'a>(connection: &Connection, target: impl IntoIterator<Item = 
     );
     let unread = reader.unread();
     if !unread.is_empty() {
-        let error = Error::failed("cannot read what the CNI has left in the API; nothing was changed");
+        let error = Error::failed("cannot read what the CNI has left in the API").unchanged();
         let error = unread.into_values().fold(error, |error, why| error.caused_by(why));
         return Err(error.hint(ROLE));
     }

@@ -29,18 +29,18 @@ pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let Some(Fault::Certificate(refused)) = sample.fault() else {
             continue;
         };
-        let hint = match refused.why {
+        let hint: &str = match refused.why {
             // The CA is that of the node.
-            Why::UnknownAuthority if !context.facts.machines.is_empty() => REPLACE,
+            Why::UnknownAuthority if !context.facts.machines.is_empty() => &context.for_certificates(REPLACE),
             Why::UnknownAuthority if context.facts.credentials.authorities.is_empty() => {
                 "add --cacert with the CA of etcd, for kubeadm /etc/kubernetes/pki/etcd/ca.crt"
             }
             Why::UnknownAuthority => {
                 "check that --cacert is the CA of this etcd; if it is, another CA signed the certificate of this member"
             }
-            Why::Expired => RENEW,
+            Why::Expired => &context.for_certificates(RENEW),
             Why::NotYetValid => CLOCKS,
-            _ => REPLACE,
+            _ => &context.for_certificates(REPLACE),
         };
         let evidence = format!("endpoint {}: {refused}", sample.address);
         findings.push(Finding::new("C1", Level::Warn, evidence).hint(hint));
@@ -66,7 +66,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
             days(left),
             date(certificate.not_after)
         );
-        findings.push(Finding::new("C2", level, evidence).hint(RENEW));
+        findings.push(Finding::new("C2", level, evidence).hint(context.for_certificates(RENEW)));
     }
     for authority in &context.facts.credentials.authorities {
         let left = authority.not_after - now;
@@ -108,7 +108,7 @@ pub fn names(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 certificate.names.join(", ")
             }
         );
-        findings.push(Finding::new("C3", Level::Warn, evidence).hint(REPLACE));
+        findings.push(Finding::new("C3", Level::Warn, evidence).hint(context.for_certificates(REPLACE)));
     }
 }
 
@@ -135,7 +135,10 @@ pub fn copies(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 .first()
                 .map_or("-", |(_, certificate)| certificate.subject.as_str())
         );
-        findings.push(Finding::new("C4", Level::Warn, evidence).hint(format!("replace the copy: {REPLACE}")));
+        findings.push(
+            Finding::new("C4", Level::Warn, evidence)
+                .hint(context.for_certificates(format!("replace the copy: {REPLACE}"))),
+        );
     }
 }
 

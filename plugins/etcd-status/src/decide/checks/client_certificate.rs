@@ -15,13 +15,14 @@ const RENEW: &str = "on a control plane node, run 'kubeadm certs renew etcd-heal
 
 /// O1: the dates of `--cert`.
 pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let renew: &str = &context.for_certificates(RENEW);
     let Some(own) = &context.facts.credentials.certificate else {
         return;
     };
     let now = context.facts.began.as_second();
     let (level, evidence, hint) = if own.not_after < now {
         let evidence = format!("your client certificate (--cert) expired on {}", date(own.not_after));
-        (Level::Warn, evidence, RENEW)
+        (Level::Warn, evidence, renew)
     } else if own.not_before > now {
         let evidence = format!(
             "your client certificate (--cert) is not valid before {}, in {}",
@@ -35,7 +36,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
             days(own.not_after - now),
             date(own.not_after)
         );
-        (Level::Info, evidence, RENEW)
+        (Level::Info, evidence, renew)
     } else {
         return;
     };
@@ -44,6 +45,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// O1, too: members reject `--cert`, or require one.
 pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let renew: &str = &context.for_certificates(RENEW);
     let mut of: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for sample in &context.facts.samples {
         if let Some(Fault::ClientCertificate(alert)) = sample.fault() {
@@ -52,7 +54,7 @@ pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
     for (alert, addresses) in of {
         let (what, hint) = match context.facts.credentials.certificate {
-            _ if !context.facts.machines.is_empty() => ("the client certificate of the node was rejected", RENEW),
+            _ if !context.facts.machines.is_empty() => ("the client certificate of the node was rejected", renew),
             Some(_) => (
                 "your client certificate was rejected",
                 "check who signed --cert, its dates, and that it allows client authentication",

@@ -51,7 +51,7 @@ pub fn dangerous(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ),
         ];
         for (_, flag) in dangerous.into_iter().filter(|(is_set, _)| *is_set) {
-            let hint = format!("remove the flag from the manifest of {name}");
+            let hint = format!("remove the flag from {} of {name}", context.settings("the manifest"));
             findings.push(Finding::new("F1", Level::Crit, format!("{name} runs with {flag}")).hint(hint));
         }
     }
@@ -156,7 +156,8 @@ pub fn bootstrap(context: &Context<'_>, findings: &mut Vec<Finding>) {
             })
             .collect();
         let hint = format!(
-            "set in its manifest: --initial-cluster-state=existing --initial-cluster={}",
+            "set in {}: --initial-cluster-state=existing --initial-cluster={}",
+            context.settings("its manifest"),
             list.join(",")
         );
         findings.push(Finding::new("M9", Level::Info, evidence).hint(hint));

@@ -66,14 +66,19 @@ pub fn peer_urls(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let evidence = format!(
                 "no other member can connect to the peer URL {urls} of {name}: after a restart of the others, {name} stays disconnected"
             );
-            findings.push(Finding::new("M10", Level::Warn, evidence).hint(format!("correct the URL: {update}")));
+            findings.push(
+                Finding::new("M10", Level::Warn, evidence)
+                    .hint(context.for_members(format!("correct the URL: {update}"))),
+            );
         } else if is_elsewhere(row) && context.rows.members.iter().filter(|row| is_elsewhere(row)).count() == 1 {
             // If all members are like that, they have a separate network for peers.
             let evidence = format!(
                 "the peer URL {urls} of {name} is on another host than its client URL {}",
                 row.member.client_urls.join(", ")
             );
-            let hint = format!("a virtual IP cannot be a peer URL; if it is wrong, correct it: {update}");
+            let hint = context.for_members(format!(
+                "a virtual IP cannot be a peer URL; if it is wrong, correct it: {update}"
+            ));
             findings.push(Finding::new("M10", Level::Warn, evidence).hint(hint));
         }
     }

@@ -23,6 +23,8 @@ enum Fix {
     Join,
     /// Anything else. `NODE` stands for the name of the node.
     Other(&'static str),
+    /// The same with the manifest of kubeadm.
+    Manifest(&'static str),
 }
 
 /// Parts of messages of etcd, and what they mean.
@@ -51,14 +53,14 @@ static KNOWN: [(&str, &str, Fix); 10] = [
     (
         "member count is unequal",
         "its --initial-cluster does not match the member list",
-        Fix::Other(
+        Fix::Manifest(
             "correct the flag in /etc/kubernetes/manifests/etcd.yaml on node NODE; 'etcdctl member list' shows the members",
         ),
     ),
     (
         "flag provided but not defined",
         "its version does not know a flag",
-        Fix::Other("correct /etc/kubernetes/manifests/etcd.yaml on node NODE"),
+        Fix::Manifest("correct /etc/kubernetes/manifests/etcd.yaml on node NODE"),
     ),
     (
         "no space left on device",
@@ -68,7 +70,7 @@ static KNOWN: [(&str, &str, Fix); 10] = [
     (
         "cannot assign requested address",
         "its node does not have the address in its flags",
-        Fix::Other("correct the address in /etc/kubernetes/manifests/etcd.yaml, or that of node NODE"),
+        Fix::Manifest("correct the address in /etc/kubernetes/manifests/etcd.yaml, or that of node NODE"),
     ),
     (
         "address already in use",
@@ -92,7 +94,8 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
             // M12 explains a missing manifest.
             true if local.manifest().is_none() => continue,
             true => {
-                let add_disk = |reason: Reason| with_disk(context, machine, local, reason);
+                let add_disk =
+                    |(why, hint): Reason| with_disk(context, machine, local, (why, context.for_kubeadm(hint)));
                 let reason = kubelet(machine, local).map(add_disk);
                 let reason = reason.or_else(|| known(context, machine, local));
                 ("does not run", reason.or_else(|| Some(add_disk(last(machine, local)))))
@@ -136,23 +139,24 @@ fn known(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<Reas
     let replace = || match context.verdict {
         Verdict::Lost => "start the other members first: to replace this one, etcd needs a quorum".to_owned(),
         Verdict::Split | Verdict::Unknown => "keep its data until the other members are known to be healthy".to_owned(),
-        _ => format!(
+        _ => context.for_reset(format!(
             "replace the member: 'etcdctl member remove {}', then run 'kubeadm reset' on node {}, and join it again",
             context
                 .member_on(machine)
                 .map_or_else(|| "ID".to_owned(), |row| context.id_to_remove(row)),
             machine.node
-        ),
+        )),
     };
     let is_uncertain = matches!(context.verdict, Verdict::Split | Verdict::Lost | Verdict::Unknown);
     let hint = match fix {
         // Any member can tell another one that it was removed.
-        Fix::Join if is_uncertain || context.is_listed(machine) => COMPARE.to_owned(),
-        Fix::Join => format!(
+        Fix::Join if is_uncertain || context.is_listed(machine) => context.for_kubeadm(COMPARE),
+        Fix::Join => context.for_reset(format!(
             "on node {}, run 'kubeadm reset', then join it again as a control plane node",
             machine.node
-        ),
+        )),
         Fix::Other(hint) => hint.replace("NODE", &machine.node),
+        Fix::Manifest(hint) => context.for_kubeadm(hint.replace("NODE", &machine.node)),
         Fix::Replace => replace(),
         Fix::MountOrReplace => format!("{}; otherwise {}", mount(machine, local), replace()),
     };

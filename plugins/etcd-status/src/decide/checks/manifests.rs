@@ -75,7 +75,7 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ),
             None => continue,
         };
-        let (evidence, hint) = with_disk(context, machine, local, (evidence, hint));
+        let (evidence, hint) = with_disk(context, machine, local, (evidence, context.for_kubeadm(hint)));
         let evidence = format!("etcd does not run on node {node}: {evidence}");
         findings.push(Finding::new("M12", context.level_of_stopped(), evidence).hint(hint));
     }
@@ -94,7 +94,7 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 machine.node,
                 command("mv -n", [copy.path.as_str(), "/etc/kubernetes/"])
             );
-            findings.push(Finding::new("M13", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::new("M13", Level::Warn, evidence).hint(context.for_kubeadm(hint)));
         }
     }
 }
@@ -152,7 +152,7 @@ pub fn empty(context: &Context<'_>, findings: &mut Vec<Finding>) {
                         context.id_to_remove(row)
                     ),
                 };
-                findings.push(Finding::new("M3", Level::Warn, evidence).hint(hint));
+                findings.push(Finding::new("M3", Level::Warn, evidence).hint(context.for_members(hint)));
             }
             // With the API server, the other check of M4 compares all nodes.
             None if context.facts.kubernetes.is_none()
@@ -166,7 +166,7 @@ pub fn empty(context: &Context<'_>, findings: &mut Vec<Finding>) {
                     }
                     _ => "on that node, run 'kubeadm reset', then join it again as a control plane node",
                 };
-                findings.push(Finding::new("M4", Level::Warn, evidence).hint(hint));
+                findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.for_reset(hint)));
             }
             None => {}
         }

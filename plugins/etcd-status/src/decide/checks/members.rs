@@ -25,7 +25,7 @@ pub fn unstarted(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let evidence = format!("member {id} was added with peer URL {urls}, but never started: {effect}");
         let hint = match context.verdict {
             Verdict::Lost => "start it: without a quorum, etcd cannot remove it".to_owned(),
-            _ => format!("start it, or remove it: 'etcdctl member remove {id}'"),
+            _ => context.for_members(format!("start it, or remove it: 'etcdctl member remove {id}'")),
         };
         findings.push(Finding::new("M1", level, evidence).hint(hint));
     }
@@ -45,7 +45,7 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
             (State::Learner, Some(0)) => (
                 Level::Info,
                 format!("learner {name} has all data"),
-                format!("promote it: 'etcdctl member promote {}'", row.member.id),
+                context.for_members(format!("promote it: 'etcdctl member promote {}'", row.member.id)),
             ),
             (State::Learner, Some(lag)) => (
                 Level::Warn,
@@ -55,10 +55,10 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
             (State::Learner, None) => (
                 Level::Info,
                 format!("{name} is a learner"),
-                format!(
+                context.for_members(format!(
                     "promote it when it has all data: 'etcdctl member promote {}'",
                     row.member.id
-                ),
+                )),
             ),
             _ => (
                 Level::Warn,
@@ -75,6 +75,7 @@ const PEER_URL: &str = "correct it: 'etcdctl member update ID --peer-urls=https:
 
 /// M5: a name or a URL of several members.
 pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let peer_url: &str = &context.for_members(PEER_URL);
     let mut of: BTreeMap<(&str, String, &str), Vec<String>> = BTreeMap::new();
     for row in &context.rows.members {
         let member = &row.member;
@@ -84,7 +85,7 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let client_urls = member.client_urls.iter();
         let client_urls = client_urls.map(|url| ("client URL", url.to_ascii_lowercase(), CLIENT_URL));
         let peer_urls = member.peer_urls.iter();
-        let peer_urls = peer_urls.map(|url| ("peer URL", url.to_ascii_lowercase(), PEER_URL));
+        let peer_urls = peer_urls.map(|url| ("peer URL", url.to_ascii_lowercase(), peer_url));
         for key in name.into_iter().chain(client_urls).chain(peer_urls) {
             of.entry(key).or_default().push(member.id.to_string());
         }
@@ -97,12 +98,13 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// M5, too: a URL that works only on the machine of the member.
 pub fn loopback(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    let peer_url: &str = &context.for_members(PEER_URL);
     // Clients can be on the machine of a single member, but no second member can join it.
     let skipped = usize::from(context.rows.members.len() < 2);
     for row in &context.rows.members {
         let all = [
             ("client URL", &row.member.client_urls, CLIENT_URL),
-            ("peer URL", &row.member.peer_urls, PEER_URL),
+            ("peer URL", &row.member.peer_urls, peer_url),
         ];
         for (what, urls, hint) in all.into_iter().skip(skipped) {
             for url in urls.iter().filter(|url| is_loopback(url)) {
@@ -125,10 +127,10 @@ pub fn ports(context: &Context<'_>, findings: &mut Vec<Finding>) {
             }
             let evidence = format!("the peer URL {url} of {} has the client port", member.title());
             let base = base.filter(|base| is_plain(base)).unwrap_or("https://HOST");
-            let hint = format!(
+            let hint = context.for_members(format!(
                 "members connect to each other on port 2380: 'etcdctl member update {} --peer-urls={base}:2380'",
                 member.id
-            );
+            ));
             findings.push(Finding::new("M6", Level::Warn, evidence).hint(hint));
         }
     }

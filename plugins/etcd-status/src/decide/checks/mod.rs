@@ -118,6 +118,6 @@ pub fn all(facts: &Facts, clusters: &[Cluster], rows: &Rows, verdict: Verdict) -
     };
     let mut findings = Vec::new();
     ALL.iter().for_each(|check| check(&context, &mut findings));
-    hints::fit(&context, &mut findings);
+    hints::take_no_sides(&context, &mut findings);
     findings
 }

@@ -64,7 +64,7 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
             nodes.join(", "),
             date(first)
         );
-        findings.push(Finding::new("C1", Level::Warn, evidence).hint(RENEW));
+        findings.push(Finding::new("C1", Level::Warn, evidence).hint(context.for_certificates(RENEW)));
     }
 }
 
@@ -90,14 +90,14 @@ pub fn copied(context: &Context<'_>, findings: &mut Vec<Finding>) {
                     "the peer certificate of node {node} was copied from node {}: other members reject it",
                     other.node
                 );
-                Finding::new("C4", Level::Warn, evidence).hint(replace(node))
+                Finding::new("C4", Level::Warn, evidence).hint(context.for_certificates(replace(node)))
             }
             None => {
                 let evidence = format!(
                     "the peer certificate of node {node} is not valid for {}: other members reject it",
                     wrong.join(", ")
                 );
-                Finding::new("C3", Level::Warn, evidence).hint(replace(node))
+                Finding::new("C3", Level::Warn, evidence).hint(context.for_certificates(replace(node)))
             }
         });
     }
@@ -131,11 +131,11 @@ pub fn authorities(context: &Context<'_>, findings: &mut Vec<Finding>) {
         names.join(" / ")
     );
     let hint = match most.len() > second.len() {
-        true => format!(
+        true => context.for_certificates(format!(
             "on {}, replace ca.crt and ca.key in {FOLDER} by those of {}, delete the other files there, then run 'kubeadm init phase certs' for etcd-server, etcd-peer and etcd-healthcheck-client",
             names[1..].join(", "),
             names[0]
-        ),
+        )),
         false => "find the CA that signed the certificates of the members with the current data".to_owned(),
     };
     findings.push(Finding::new("C5", Level::Warn, evidence).hint(hint));

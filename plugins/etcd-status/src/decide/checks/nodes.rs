@@ -82,12 +82,12 @@ pub fn is_gone(context: &Context<'_>, row: &Row) -> bool {
 /// How to remove a member for good.
 pub fn remove(context: &Context<'_>, row: &Row) -> String {
     let id = context.id_to_remove(row);
-    match context.verdict {
+    context.for_members(match context.verdict {
         Verdict::Lost => {
             format!("start the other members first, because etcd needs a quorum for this: 'etcdctl member remove {id}'")
         }
         _ => format!("if its machine is permanently lost, remove the member: 'etcdctl member remove {id}'"),
-    }
+    })
 }
 
 /// What to do with a node that may still have a member. The member list of one member is no reason to delete data.
@@ -122,7 +122,7 @@ pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 true => COMPARE,
                 false => "on that node, run 'kubeadm reset', then join it again as a control plane node",
             };
-            findings.push(Finding::new("M4", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.for_reset(hint)));
         }
     }
 }
@@ -197,6 +197,7 @@ mod tests {
 
     fn last(names: &[&str]) -> LastLook {
         LastLook {
+            machine_ids: BTreeMap::new(),
             server: "https://10.0.0.100:6443".to_owned(),
             at: jiff::Timestamp::from_second(1_800_000_000 - 7_200).unwrap(),
             nodes: names

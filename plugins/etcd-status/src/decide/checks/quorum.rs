@@ -127,9 +127,9 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 _ => "ID".to_owned(),
             };
             let start = start(rows.iter().copied());
-            finding.hint(format!(
+            finding.hint(context.for_members(format!(
                 "{start}, or remove the failed member before you add a new one: 'etcdctl member remove {id}'"
-            ))
+            )))
         }
     });
 }

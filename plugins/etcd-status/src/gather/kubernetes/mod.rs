@@ -169,6 +169,7 @@ fn node(node: KubeNode) -> Node {
     });
     let labels = node.metadata.labels.unwrap_or_default();
     let status = node.status.unwrap_or_default();
+    let info = status.node_info.unwrap_or_default();
     let addresses = status
         .addresses
         .unwrap_or_default()
@@ -179,7 +180,8 @@ fn node(node: KubeNode) -> Node {
         addresses: addresses.collect(),
         ssh,
         zone: labels.get(ZONE).cloned(),
-        os_image: status.node_info.map(|info| info.os_image).unwrap_or_default(),
+        os_image: info.os_image,
+        machine_id: info.machine_id,
         labels: labels.into_keys().collect(),
         machine,
     }

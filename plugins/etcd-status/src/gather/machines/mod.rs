@@ -83,6 +83,12 @@ fn lines<T: AsRef<str>>(paths: &[T]) -> Vec<u8> {
 }
 
 impl Reached {
+    /// Forgets all that it has returned.
+    pub fn unread(mut self, why: HostError) -> Self {
+        (self.machine.local, self.handshakes) = (Err(why), None);
+        self
+    }
+
     /// The facts of the node, if it returned any.
     fn local(&self) -> Option<&Local> {
         self.machine.local.as_ref().ok()

@@ -171,6 +171,7 @@ impl Raw {
         };
         Local {
             is_root: self.machine.is_root,
+            machine_id: self.machine.id.clone(),
             is_running: is_embedded || !self.processes.is_empty(),
             restore: self
                 .files

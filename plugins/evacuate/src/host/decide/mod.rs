@@ -20,7 +20,10 @@ use upkeep::{
 };
 
 use super::facts::{Kubeadm, Machine, Scene};
-use crate::{facts::Ready, rules::host::HostOptions};
+use crate::{
+    facts::Ready,
+    rules::host::{HostOptions, Operation},
+};
 
 const CHOOSE_RUNTIME: &str = "to choose the runtime, set runtime-endpoint in /etc/crictl.yaml there";
 
@@ -48,26 +51,38 @@ pub enum Step {
 }
 
 impl Step {
-    /// Whether the node is read again directly before.
+    fn kind(self) -> Kind {
+        match self {
+            Self::Reboot | Self::Shutdown | Self::RemoveMember | Self::Reset | Self::Join | Self::PruneImages => {
+                Kind::Confirmed
+            }
+            Self::Save | Self::Drain | Self::BeforeReboot | Self::MoveLeader | Self::CleanNetwork => Kind::Checked,
+            Self::Snapshot | Self::AwaitBoot | Self::AwaitOff | Self::AwaitJoin => Kind::Harmless,
+            Self::Uncordon | Self::Finish | Self::DeleteNode => Kind::AfterDrain,
+        }
+    }
+
     pub fn is_checked(self) -> bool {
-        matches!(
-            self,
-            Self::Save | Self::Drain | Self::BeforeReboot | Self::MoveLeader | Self::CleanNetwork
-        ) || self.needs_consent()
+        matches!(self.kind(), Kind::Checked | Kind::Confirmed)
     }
 
-    /// Whether the preview must have shown it.
     pub fn needs_consent(self) -> bool {
-        matches!(
-            self,
-            Self::Reboot | Self::Shutdown | Self::RemoveMember | Self::Reset | Self::Join
-        )
+        matches!(self.kind(), Kind::Confirmed)
     }
 
-    /// Whether it can run while the evacuation has the lock of the node.
     pub fn is_within_drain(self) -> bool {
-        !matches!(self, Self::Uncordon | Self::Finish | Self::DeleteNode)
+        !matches!(self.kind(), Kind::AfterDrain)
     }
+}
+
+enum Kind {
+    /// The node is read again directly before.
+    Checked,
+    /// The preview must also have shown it.
+    Confirmed,
+    Harmless,
+    /// It cannot run while the evacuation has the lock of the node.
+    AfterDrain,
 }
 
 /// Why a node has no steps.
@@ -84,6 +99,8 @@ pub struct Next {
     pub steps: Vec<Step>,
     pub skip: Option<Skip>,
     pub warnings: Vec<String>,
+    /// How many more voters can fail while the node is down. Below zero, the control plane is down with it.
+    pub spare: Option<isize>,
 }
 
 /// All that decides about one node.
@@ -101,10 +118,13 @@ impl Case<'_> {
     /// # Errors
     /// A refusal, or the machine could not be read.
     pub fn next(&self) -> Result<Next> {
-        let mut next = if self.options.operation.resets() {
-            self.reset()?
-        } else {
-            self.reboot()?
+        let mut next = match self.options.operation {
+            Operation::Reboot | Operation::Shutdown => self.reboot()?,
+            Operation::Reset | Operation::Rejoin => self.reset()?,
+            Operation::PruneImages => self.check_prune().map(|()| Next {
+                steps: vec![Step::PruneImages],
+                ..Next::default()
+            })?,
         };
         next.steps.retain(|step| !self.done.contains(step));
         Ok(next)
@@ -129,6 +149,19 @@ impl Case<'_> {
             .hint("re-run to see the new steps"));
         }
         Ok(())
+    }
+
+    /// Consent covers only the risk that the preview has shown.
+    pub fn check_risk(&self, next: &Next, confirmed: &Next) -> Result<()> {
+        let Some(spare) = next.spare.filter(|spare| *spare < confirmed.spare.unwrap_or(0)) else {
+            return Ok(());
+        };
+        let now: &str = if spare < 0 {
+            "the control plane would now be down with it"
+        } else {
+            "etcd now has fewer healthy voters"
+        };
+        Err(self.refusal(format!("the risk has grown since the preview: {now}")))
     }
 
     pub fn refusal(&self, why: impl std::fmt::Display) -> Error {

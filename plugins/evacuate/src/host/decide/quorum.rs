@@ -15,7 +15,7 @@ impl Case<'_> {
     fn is_up(&self, other: &Node) -> Option<bool> {
         let stays_cordoned = other.is_cordoned && other.reason.as_ref() != Some(&self.options.reason);
         match self.earlier.contains(&other.name) && !stays_cordoned {
-            true => Some(matches!(self.options.operation, Operation::Reboot | Operation::Rejoin)),
+            true => Some(self.options.operation.returns()),
             false => other.is_cordoned.then_some(false),
         }
     }
@@ -31,6 +31,7 @@ impl Case<'_> {
             .filter(|other| other.is_control_plane)
             .collect();
         if others.is_empty() && self.options.operation == Operation::Reboot {
+            next.spare = Some(-1);
             next.warnings
                 .push("it is the only control plane node: the API server is down until it returns".to_owned());
         } else if !others
@@ -93,6 +94,7 @@ impl Case<'_> {
         });
         let voters = up.len() + down.len() + usize::from(operation.cuts_power());
         let need = voters / 2 + 1;
+        next.spare.get_or_insert(up.len() as isize - need as isize);
         if up.len() < need && down.is_empty() && operation == Operation::Reboot {
             next.warnings
                 .push("etcd has fewer than three voters: it has no quorum until this node returns".to_owned());
@@ -117,7 +119,7 @@ impl Case<'_> {
                 .map(cause)
                 .fold(error, upkeep::Error::caused_by)
                 .hint(status));
-        } else if up.len() == need && matches!(operation, Operation::Shutdown | Operation::Reset) {
+        } else if up.len() == need && !operation.returns() {
             next.warnings
                 .push("without it, the next failure of an etcd member stops all writes".to_owned());
         }

@@ -1,5 +1,7 @@
 //! The rules that real clusters cannot show cheaply.
 
+mod steps;
+
 use super::{images::means, reboot::missing, *};
 use crate::{host::facts::*, rules::host::Operation};
 

@@ -1,11 +1,8 @@
-# Functions that change a machine. The input is a number; so many lines with the machine ID, a function and its arguments;
-# and data. Each function can run again after it was interrupted.
-
-stage=/etc/kubernetes/kubectl-upkeep.v1.stage
+# Functions that change a machine. Each can run again after it was interrupted.
 
 # In its own session, and without the lock, which a daemon would keep.
 logged() {
-	setsid "$@" >"$work/log" 2>&1 </dev/null 9>&- && return
+	setsid "$@" >"$work/log" 2>&1 </dev/null 7>&- 9>&- && return
 	code=$?
 	fail "exit code $code: $({ grep -E '\[ERROR|^error' "$work/log" || tail -n 3 "$work/log"; } | tr -s '\t\n' '  ' | head -c 900)"
 }
@@ -21,12 +18,7 @@ power() { # reboot or poweroff, boot ID
 	[ "$(cat /proc/sys/kernel/random/boot_id)" != "$2" ] || systemctl --no-block "$1"
 }
 
-# -h: an archive with only a link would save nothing.
-pack() { # files below /etc/kubernetes
-	tar -C /etc/kubernetes -czhf - -- "$@"
-}
-
-unpack() { # the same; data: the archive
+unpack() { # files below /etc/kubernetes; data: the archive
 	mark changed
 	tar -C /etc/kubernetes -xzpf - -- "$@"
 }
@@ -51,12 +43,6 @@ reset() { # socket, the folder of etcd or nothing
 	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
 }
 
-# Prints the result of the checks of a join. With an empty kubeconfig for discovery, kubeadm ends after them.
-preflight() { # the configuration
-	cd "$work" && printf '%s\n' "$1" >config && : >discovery || exit
-	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | tail -n 200
-}
-
 # The token is only in memory and in files below /run, never in the arguments of a program.
 join() { # the configuration, the kubeconfig for discovery
 	to_the_end
@@ -78,25 +64,3 @@ remove_images() { # IDs
 		fi 2>&1 >/dev/null | tail -n 1
 	done
 }
-
-main() {
-	wanted=$1
-	shift
-	# A function of a killed run can still be at work.
-	if [ -w /run ] && [ "$1" != api_server ]; then
-		exec 9>/run/kubectl-upkeep-host.lock
-		chmod 600 /run/kubectl-upkeep-host.lock
-		flock -w 5 9 || fail 'a step of another run is still at work'
-	fi
-	case $1 in
-	identity | state | images | api_server) ;;
-	*)
-		[ "$(machine_id)" = "$wanted" ] || fail 'its address now leads to another machine'
-		work=$(mktemp -d /run/kubectl-upkeep-host.XXXXXX) || exit
-		trap 'rm -rf "$work"' EXIT
-		;;
-	esac
-	"$@"
-}
-
-with_words main

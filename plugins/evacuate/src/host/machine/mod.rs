@@ -7,22 +7,37 @@ use std::time::Duration;
 
 use upkeep::{
     Error,
+    maintenance::Permit,
     ssh::{Host, HostError, Script},
 };
 
 use super::facts::{Images, Machine};
 use crate::rules::host::{HostOptions, Operation};
 
-const SCRIPT: Script = Script::on_node(concat!(include_str!("read.sh"), include_str!("act.sh")));
+const READ: Script = Script::on_node(concat!(
+    include_str!("main.sh"),
+    include_str!("read.sh"),
+    "with_words main"
+));
+const ACT: Script = Script::on_node(concat!(
+    include_str!("main.sh"),
+    include_str!("act.sh"),
+    "with_words main"
+));
 const READING: Duration = Duration::from_secs(60);
 
-/// Runs a function of `act.sh`, if the machine still has this ID.
-pub async fn act(host: &Host, id: &str, words: &[&str], data: &[u8], limit: Duration) -> Result<Vec<u8>, HostError> {
-    host.call(SCRIPT, &[&[id], words].concat(), data, limit).await
+/// Runs a function of `act.sh` on a pinned host.
+pub async fn act(permit: Permit<'_>, host: Host, words: &[&str], data: &[u8]) -> Result<Vec<u8>, HostError> {
+    host.call(ACT, words, data, permit.step_timeout.0).await
 }
 
-/// `socket` is that of the runtime before a reset, or empty.
-pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Machine, HostError> {
+/// Runs a function of `read.sh`.
+pub async fn ask(host: &Host, words: &[&str]) -> Result<Vec<u8>, HostError> {
+    host.call(READ, words, b"", READING).await
+}
+
+/// Nothing while a step of another run is at work. `socket` is that of the runtime before a reset, or empty.
+pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Option<Machine>, HostError> {
     let function = if options.operation == Operation::PruneImages {
         "identity"
     } else {
@@ -34,27 +49,22 @@ pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Ma
         &options.if_needed.to_string(),
         socket,
     ];
-    let mut machine = parse::machine(&act(host, "", &words, b"", READING).await?);
+    let output: Vec<u8> = ask(host, &words).await?;
+    let mut machine = parse::machine(&output);
     let has = |path: &str, id: &str| std::fs::read_to_string(path).is_ok_and(|own| own.trim() == id);
     machine.is_local = has("/proc/sys/kernel/random/boot_id", &machine.boot_id) && has("/etc/machine-id", &machine.id);
-    Ok(machine)
-}
-
-pub fn is_busy(error: &HostError) -> bool {
-    error.evidence().said.contains("is still at work")
+    Ok(parse::text(&output, "busy").is_empty().then_some(machine))
 }
 
 /// The URL that its kubelet connects to.
 pub async fn api_server(host: &Host) -> Result<String, HostError> {
-    Ok(
-        String::from_utf8_lossy(&act(host, "", &["api_server"], b"", READING).await?)
-            .trim()
-            .to_owned(),
-    )
+    Ok(String::from_utf8_lossy(&ask(host, &["api_server"]).await?)
+        .trim()
+        .to_owned())
 }
 
 pub async fn images(host: &Host) -> upkeep::Result<Images> {
-    images::parse(&act(host, "", &["images"], b"", READING).await?).map_err(|why| {
+    images::parse(&ask(host, &["images"]).await?).map_err(|why| {
         Error::failed(format!("cannot read the images of node/{}", host.node()))
             .caused_by(why)
             .hint("'crictl images' has to work there first")

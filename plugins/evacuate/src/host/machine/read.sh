@@ -1,4 +1,4 @@
-# Functions that print the state of a machine in sections. They change nothing.
+# Functions that print the state or the files of a machine. They change nothing.
 
 show() { section "$1" '' "$(shift && "$@" 2>/dev/null </dev/null)"; }
 
@@ -148,3 +148,13 @@ images() {
 	section containers '' "$containers"
 }
 
+# -h: an archive with only a link would save nothing.
+pack() { # files below /etc/kubernetes
+	tar -C /etc/kubernetes -czhf - -- "$@"
+}
+
+# Prints the result of the checks of a join. With an empty kubeconfig for discovery, kubeadm ends after them.
+preflight() { # the configuration
+	cd "$work" && printf '%s\n' "$1" >config && : >discovery || exit
+	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | tail -n 200
+}

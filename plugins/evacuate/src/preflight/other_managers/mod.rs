@@ -13,7 +13,7 @@ use upkeep::{
 use crate::facts::{Facts, Node, Ready};
 
 /// Annotation of kured's DaemonSet that holds its lock (default of `--lock-annotation`).
-const KURED_LOCK: &str = "weave.works/kured-node-lock";
+pub const KURED_LOCK: &str = "weave.works/kured-node-lock";
 
 /// One finding for all nodes that it applies to.
 struct Group {
@@ -134,7 +134,7 @@ fn owned<'a>(node: &'a Node, kind: &str) -> Option<&'a str> {
 }
 
 /// One lock, or with `--concurrency` several under `locks`. A lock with a TTL (nanoseconds) expires.
-fn kured_holds(annotation: &str, node: &str, now: i64) -> bool {
+pub fn kured_holds(annotation: &str, node: &str, now: i64) -> bool {
     let Ok(value) = serde_json::from_str::<Value>(annotation) else {
         return false;
     };

@@ -79,7 +79,7 @@ pub async fn read(
     if unread.is_empty() {
         return Ok(found);
     }
-    let error = Error::failed("cannot read how the CNI is installed; nothing was changed");
+    let error = Error::failed("cannot read how the CNI is installed").unchanged();
     Err(unread.into_values().fold(error, Error::caused_by).hint(ROLE))
 }
 

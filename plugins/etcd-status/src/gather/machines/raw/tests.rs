@@ -163,3 +163,17 @@ fn a_login_without_root_reads_nothing() {
     let local = read(&[]).local("cp1", "10.0.0.1", (0, 0));
     assert_eq!(local, Local::default());
 }
+
+#[test]
+fn docker_writes_its_log_as_json() {
+    let log = [
+        r#"{"log":"a long "}"#,
+        r#"{"log":"line\n"}"#,
+        r#"{"log":"panic: damaged\n","stream":"stderr"}"#,
+    ]
+    .join("\n");
+    assert_eq!(
+        read(&[("file", &format!("1 {LOGS}cp1_1/etcd/0.log"), &log)]).log(),
+        ["panic: damaged"]
+    );
+}

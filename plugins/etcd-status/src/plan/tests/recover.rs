@@ -1,0 +1,75 @@
+//! From the state of a kubeadm node to the steps of `recover`.
+
+use upkeep_etcd::metrics::Alarm;
+
+use super::*;
+use crate::facts::{Layout, Local, Manifest};
+
+/// Three members, of which cp3 does not run, after changes that are named by words.
+fn changed(words: &str) -> Cluster {
+    let mut cluster: Cluster = seen(
+        &model(&[Liveness::Running, Liveness::Running, Liveness::Down], false),
+        Id(0),
+    );
+    let mut manifest = Manifest {
+        path: "/etc/kubernetes/manifests/etcd.yaml".to_owned(),
+        command: vec![format!("--initial-advertise-peer-urls={}", url(3))],
+        ..Manifest::default()
+    };
+    let mut local = Local {
+        is_root: true,
+        kubelet: "active".to_owned(),
+        ..Local::default()
+    };
+    local.folders.entry(local.snap()).or_default();
+    cluster.layout = Layout::Kubeadm;
+    for word in words.split_whitespace() {
+        match word {
+            "moved" => manifest.path = "/root/etcd.yaml".to_owned(),
+            "outdated" => manifest.path = "/etc/kubernetes/tmp/old/etcd.yaml".to_owned(),
+            "forced" => manifest.command.push("--force-new-cluster".to_owned()),
+            "no-data" => local.folders.clear(),
+            "inactive" => local.kubelet = word.to_owned(),
+            "restoring" => local.restore = Some(Default::default()),
+            "unstarted" => cluster.members[2].member.name.clear(),
+            "removed" => cluster.members.truncate(2),
+            "lost" => (cluster.is_lost, cluster.members[1].life) = (true, Life::Failed),
+            "corrupt" => cluster.alarms = [Alarm::Corrupt].into(),
+            "split" => cluster.is_disputed = true,
+            "rke2" => cluster.layout = Layout::Rke2,
+            _ => unreachable!("{word}"),
+        }
+    }
+    local.manifests.push(manifest);
+    cluster.nodes.push(Node {
+        name: "cp3".to_owned(),
+        address: "10.0.0.3".to_owned(),
+        local,
+    });
+    cluster
+}
+
+#[test]
+fn each_state_has_its_repair() {
+    for (words, wanted) in [
+        ("", "[wait]"),
+        ("moved", "[move-manifests wait test-write]"),
+        ("moved lost", "[move-manifests wait test-write]"),
+        ("moved inactive", "[move-manifests start-kubelet wait test-write]"),
+        ("unstarted", "[remove test-write]"),
+        ("outdated", "[]"),
+        ("moved forced", "[]"),
+        ("moved no-data", "[]"),
+        ("moved removed", "[]"),
+        ("moved rke2", "[]"),
+        ("no-data lost", "cannot start enough members"),
+        ("moved restoring", "a restore has not finished"),
+        ("moved corrupt", "CORRUPT"),
+        ("moved split", "several etcd clusters"),
+    ] {
+        let kinds = |plan: Plan| format!("[{}]", Vec::from_iter(plan.steps.iter().map(Step::kind)).join(" "));
+        let seen: String =
+            plan(&Goal::Recover, &changed(words), &History::default()).map_or_else(|error| error.to_string(), kinds);
+        assert!(seen.contains(wanted), "{words}: {seen}");
+    }
+}
