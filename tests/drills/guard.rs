@@ -4,7 +4,11 @@ use std::io::Write as _;
 
 use testsupport::Live;
 
-use crate::{network::cilium, nodes::images, site::Site};
+use crate::{
+    network::cilium,
+    nodes::images,
+    site::{Site, until},
+};
 
 const MOVE: &str = "cni-purge calico --replace-with=cilium --sudo";
 const FIX: &str = "cni-purge doctor --fix --only=C02 --sudo";
@@ -30,7 +34,7 @@ const COMMANDS: &[Row] = &[
     (stuck_object, "finalize configmap stuck --force-up-to=strip", "y"),
     (|_| (), "etcd-status move-leader", "y"),
     (|_| (), "etcd-status remove cp3", "cp3"),
-    (|_| (), "etcd-status add cp4 10.77.0.14", "y"),
+    (|_| (), "etcd-status add cp4 10.77.0.14 --learner", "y"),
     (|_| (), "etcd-status replace cp3 cp4 10.77.0.14", "y"),
     (|_| (), "etcd-status update cp3 10.77.0.14", "cp3"),
     (
@@ -76,7 +80,7 @@ fn etcd(site: &Site, commands: &[&str]) {
 
 fn learner(site: &Site) {
     etcd(site, &["recover", "remove cp3", "add cp3 --learner"]);
-    crate::site::until("the learner", || {
+    until("the learner", || {
         site.etcd("promote cp3 --dry-run=client").code == Some(0)
     });
 }
@@ -99,12 +103,18 @@ fn state(site: &Site) -> Vec<String> {
 /// On a terminal of 80 columns. The process is stopped at its question, and wakes with both the answer and SIGINT.
 fn agree_and_interrupt(site: &Site, line: &str, answer: &str) {
     let (input, mut keyboard) = std::io::pipe().unwrap();
-    let mut terminal = site.shell(r#"exec script -qc 'stty cols 80 rows 50; sh -c "$LINE"; echo code=$?' /dev/null"#);
+    let mut terminal = site.shell(r#"exec script -qfc 'stty cols 80 rows 50; sh -c "$LINE"; echo code=$?' guard.out"#);
     terminal
         .env("LINE", format!("echo $$ >guard.pid; exec kubectl {line}"))
         .stdin(input);
+    let screen = site.cluster.dir().join("guard.out");
+    std::fs::write(&screen, "").unwrap();
     let mut live = Live::start(terminal);
-    live.wait_for(if answer == "y" { "(y/N)" } else { "Type" });
+    until("the question", || {
+        assert!(live.is_running(), "{}", live.said());
+        let text: String = std::fs::read_to_string(&screen).unwrap();
+        text.ends_with(": ") && text.contains(if answer == "y" { "(y/N)" } else { "Type" })
+    });
     site.admin("kill -STOP $(cat guard.pid)");
     writeln!(keyboard, "{answer}").unwrap();
     site.admin("kill -INT $(cat guard.pid); kill -CONT $(cat guard.pid)");

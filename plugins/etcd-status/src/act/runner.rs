@@ -195,7 +195,7 @@ impl<'a> Runner<'a> {
                 render::planned(step)
             ))
             .caused_by(render::verdict(&self.look.diagnosis))
-            .hint("a new run shows it")),
+            .hint("before you continue, see the new risk with --dry-run=client")),
             None => Ok(self.plan.steps.first().cloned()),
         }
     }

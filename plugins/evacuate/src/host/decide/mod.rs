@@ -161,7 +161,9 @@ impl Case<'_> {
         } else {
             "etcd now has fewer healthy voters"
         };
-        Err(self.refusal(format!("the risk has grown since the preview: {now}")))
+        Err(self
+            .refusal(format!("the risk has grown since the preview: {now}"))
+            .hint("before you continue, see the new risk with --dry-run=client"))
     }
 
     pub fn refusal(&self, why: impl std::fmt::Display) -> Error {
