@@ -18,8 +18,8 @@ join() { # name, files
 }
 
 join evacuate plugins/evacuate/src/host/machine/{main,read,act}.sh
-join etcd-read plugins/etcd-status/src/gather/machines/read.sh
-join etcd-act plugins/etcd-status/src/act/node.sh
+join etcd-read plugins/etcd-status/src/gather/machines/{processes,control_plane,read}.sh
+join etcd-act plugins/etcd-status/src/{gather/machines/processes,act/certificates,act/node}.sh
 join cni-gather shared/cni/src/gather/node/gather.sh
 join cni-apply shared/cni/src/act/node/apply.sh
 # SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.

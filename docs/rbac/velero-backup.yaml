@@ -8,3 +8,7 @@ rules:
   - apiGroups: [velero.io]
     resources: [backups]
     verbs: [create, get]
+  # To count the volumes whose files were copied.
+  - apiGroups: [velero.io]
+    resources: [podvolumebackups]
+    verbs: [list]

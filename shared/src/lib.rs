@@ -10,6 +10,7 @@ pub mod client;
 pub mod complete;
 pub mod deletion;
 pub mod discovery;
+pub mod endpoint;
 pub mod error;
 pub mod finding;
 pub mod input;

@@ -2,9 +2,10 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
+use k8s_openapi::api::core::v1::{Pod, Volume};
 use kube::{
     Api, ResourceExt as _,
-    api::{ApiResource, DynamicObject, GroupVersionKind, PostParams},
+    api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, PostParams},
 };
 use serde::Deserialize;
 use serde_json::json;
@@ -12,9 +13,9 @@ use serde_json::json;
 use crate::{
     Error, Exit, Result,
     args::{is_subdomain, parse_duration},
-    client::Connection,
+    client::{Connection, pages},
     error::{is_transient, status},
-    ui::{Ui, command, command_on, escape, foreign_flags, human_duration, list, target_flags},
+    ui::{Ui, command, command_on, escape, foreign_flags, human_duration, list, plural, target_flags},
 };
 
 const LIMIT: Duration = Duration::from_secs(1_800);
@@ -140,11 +141,61 @@ impl Planned<'_> {
             "backup.velero.io/{name} completed: {} objects",
             last.progress.items_backed_up
         ));
+        self.count_volumes(&name, &last, ui).await;
         if last.warnings > 0 {
             ui.warning(&format!("Velero has logged warnings about it: {}", last.warnings));
         }
         ui.hint(&restore_hint(&name, self.namespace, &target_flags()));
         Ok(name)
+    }
+
+    /// Velero skips a volume without a snapshot provider silently, and by default copies no files.
+    async fn count_volumes(&self, name: &str, status: &Status, ui: &Ui) {
+        let (client, kind) = (
+            &self.connection.client,
+            ApiResource::from_gvk(&GroupVersionKind::gvk("velero.io", "v1", "PodVolumeBackup")),
+        );
+        let own = ListParams::default().labels(&format!("velero.io/backup-name={name}"));
+        let copies = Api::<DynamicObject>::namespaced_with(client.clone(), self.namespace, &kind)
+            .list_metadata(&own)
+            .await;
+        let saved: usize = status.volume_snapshots_completed
+            + status.csi_volume_snapshots_completed
+            + copies.as_ref().map_or(0, |list| list.items.len());
+        let mut volumes: BTreeSet<String> = BTreeSet::new();
+        for namespace in self.backup.data["spec"]["includedNamespaces"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(|name| name.as_str())
+        {
+            let pods: Api<Pod> = Api::namespaced(client.clone(), namespace);
+            let found = pages(
+                async |page| pods.list(&page).await,
+                ListParams::default(),
+                500,
+                |_, pod| data_volumes(&pod),
+            )
+            .await;
+            volumes.extend(found.into_iter().flatten().flatten());
+        }
+        let text = format!(
+            "the backup has the data of {}{}",
+            plural(saved, "volume"),
+            if copies.is_err() {
+                " (file backups are unread)"
+            } else {
+                ""
+            }
+        );
+        match volumes.len() > saved {
+            true => ui.warning(&format!(
+                "{text}, but its pods have {}: {}",
+                volumes.len(),
+                escape(&list(&volumes, 5))
+            )),
+            false => ui.note(&text),
+        }
     }
 
     async fn follow(&self, name: &str, last: &mut Status, ui: &Ui) -> Result<()> {
@@ -164,6 +215,19 @@ impl Planned<'_> {
         }
         Ok(())
     }
+}
+
+fn data_volumes(pod: &Pod) -> Option<Vec<String>> {
+    let name = |volume: &Volume| match &volume.persistent_volume_claim {
+        Some(claim) => Some(format!("{}/{}", pod.namespace()?, claim.claim_name)),
+        None => (volume.empty_dir.is_some() || volume.ephemeral.is_some()).then_some(format!(
+            "{}/{}/{}",
+            pod.namespace()?,
+            pod.name_any(),
+            volume.name
+        )),
+    };
+    Some(pod.spec.as_ref()?.volumes.iter().flatten().filter_map(name).collect())
 }
 
 /// `velero` has only two of the flags with which kubectl chooses a cluster.
@@ -187,6 +251,8 @@ struct Status {
     phase: String,
     progress: Progress,
     warnings: u64,
+    volume_snapshots_completed: usize,
+    csi_volume_snapshots_completed: usize,
     failure_reason: String,
     validation_errors: Option<Vec<String>>,
 }

@@ -35,6 +35,7 @@ const COMMANDS: &[Row] = &[
     (|_| (), "etcd-status move-leader", "y"),
     (|_| (), "etcd-status remove cp3", "cp3"),
     (|_| (), "etcd-status add cp4 10.77.0.14 --learner", "y"),
+    (|_| (), "etcd-status recover --renew-certs", "y"),
     (|_| (), "etcd-status replace cp3 cp4 10.77.0.14", "y"),
     (|_| (), "etcd-status update cp3 10.77.0.14", "cp3"),
     (

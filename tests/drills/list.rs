@@ -32,6 +32,15 @@ pub static DRILLS: &[Drill] = &[
     drill("copied-certs", "three", etcd::recover::copied_certificates),
     drill("deleted-member", "three", nodes::control_plane::deleted),
     drill("moved-manifests", ALL, etcd::recover::moved_manifests),
+    drill("copied-pki", "three", etcd::recover::copied_pki),
+    drill("expired-certs", ALL, etcd::control_plane::expired),
+    drill("renew-certs", "three", etcd::control_plane::renewal),
+    drill("after-boot", ALL, etcd::control_plane::after_a_boot),
+    drill("wrong-settings", "single", etcd::control_plane::wrong_settings),
+    drill("damaged-log", "single", etcd::restore::damaged_log),
+    drill("endpoint", "old-three", nodes::history::endpoint),
+    drill("new-member", "old-three", etcd::members::new_node),
+    drill("lost-unit", "old-single", nodes::history::lost_by_a_boot),
     drill("reboot-api", "single", nodes::reboot::only_control_plane),
     drill("on-the-node", ALL, etcd::local::as_root),
     drill("docker-runtimes", "old-single", nodes::docker::two_runtimes),
@@ -59,10 +68,12 @@ pub static DRILLS: &[Drill] = &[
     drill("restore-refusals", "new-three", etcd::unfit::nothing_is_changed),
     drill("restore-snapshot", "three", etcd::restore::snapshot),
     drill("restore-cut", "new-three", etcd::restore::interrupted),
-    drill("lost-quorum", "three", etcd::restore::lost_quorum).fails_on("old-three"),
+    drill("lost-quorum", "three", etcd::restore::lost_quorum),
+    drill("random", "three", etcd::random::two_faults),
     drill("two-cnis", ALL, network::removal::one_of_two),
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
-    drill("copied-pki", "three", etcd::recover::copied_pki).fails_on("old-three new-three"),
+    drill("hand-settings", "three", nodes::history::rejoin),
+    drill("hand-manifests", "old-single", etcd::control_plane::history),
     drill("to-cilium", CALICO, network::cilium::moves).needs("cilium"),
     drill("guard", "new-three", guard::every_command).needs("cilium"),
     drill("via-pod", "bare", network::via_pod::sees_the_same),
@@ -77,8 +88,6 @@ pub struct Drill {
     pub run: fn(&Site),
     /// An argument of `build.sh`.
     pub needs: Option<&'static str>,
-    /// The clusters on which the plugins cannot do this yet. `docs/drills.md` has the reason.
-    pub fails_on: &'static str,
 }
 
 const fn drill(name: &'static str, clusters: &'static str, run: fn(&Site)) -> Drill {
@@ -87,7 +96,6 @@ const fn drill(name: &'static str, clusters: &'static str, run: fn(&Site)) -> Dr
         clusters,
         run,
         needs: None,
-        fails_on: "",
     }
 }
 
@@ -97,9 +105,5 @@ impl Drill {
             needs: Some(part),
             ..self
         }
-    }
-
-    const fn fails_on(self, fails_on: &'static str) -> Self {
-        Self { fails_on, ..self }
     }
 }

@@ -24,7 +24,6 @@ pub fn control_plane(site: &Site) {
     site.refuses("cp3 --reboot", &format!("pid {})", adding.pid()));
     adding.signal("INT");
     adding.finish().expect(130);
-    site.etcd("recover --yes").expect(0);
 
     site.fragment(4);
     let mut reboot: Live = paused_reboot(site, "cp3");

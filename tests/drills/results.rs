@@ -69,23 +69,17 @@ impl Results {
         self.save().map(|()| self.cell(cluster, drill))
     }
 
-    /// It has passed, or failed as the list says.
     pub fn is_settled(&self, cluster: &str, drill: &Drill) -> bool {
         self.all
             .get(&key(cluster, drill))
-            .is_some_and(|(outcome, _)| *outcome == Outcome::Passed || drill.fails_on.contains(cluster))
+            .is_some_and(|(outcome, _)| *outcome == Outcome::Passed)
     }
 
     fn cell(&self, cluster: &str, drill: &Drill) -> String {
-        let known: &str = if drill.fails_on.contains(cluster) {
-            " (known)"
-        } else {
-            ""
-        };
         match self.all.get(&key(cluster, drill)) {
             Some((Outcome::Passed, seconds)) => format!("{seconds} s"),
-            Some((Outcome::Failed, _)) => format!("FAILS{known}"),
-            Some((Outcome::FalseOk, _)) => format!("FALSE OK{known}"),
+            Some((Outcome::Failed, _)) => "FAILS".to_owned(),
+            Some((Outcome::FalseOk, _)) => "FALSE OK".to_owned(),
             None => String::new(),
         }
     }

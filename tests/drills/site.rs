@@ -133,6 +133,11 @@ impl Site {
         ran
     }
 
+    /// A printed command of a plugin.
+    pub fn paste(&self, line: &str) -> Ran {
+        self.run(line.trim_start_matches("kubectl "))
+    }
+
     /// A command of `docs/incidents.md`. `values` replace its words in capitals, and answer its questions.
     #[track_caller]
     pub fn incident(&self, line: &str, values: &str) -> Ran {
@@ -201,6 +206,19 @@ impl Site {
                 self.try_admin("kubectl get pods -A -o wide --request-timeout=5s")
                     .stdout
             );
+            std::process::exit(FALSE_OK);
+        }
+    }
+
+    /// After `recover`, the control plane needs no more time.
+    pub fn works_at_once(&self) {
+        let ran = self.ask(
+            5,
+            "etcd api",
+            &fs::read_to_string(self.cluster.dir().join(SPENT)).unwrap_or_default(),
+        );
+        if ran.code != Some(0) {
+            eprintln!("{}", ran.text());
             std::process::exit(FALSE_OK);
         }
     }

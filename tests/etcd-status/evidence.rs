@@ -176,12 +176,7 @@ fn a_split_shows_the_revisions_and_takes_no_side() {
 fn the_hint_for_a_full_database_works() {
     let etcd = full(&[ETCD; 3]);
     let ran = look(&etcd, &[]).expect(1);
-    paste(&format!(
-        "{}\n{}",
-        line_after(ran.says("--physical"), "Before you run"),
-        hinted(&ran, "free space, then disarm")
-    ))
-    .expect(0);
+    paste(&format!("{} --yes", hinted(&ran, "free space, then disarm"))).expect(0);
     assert!(etcd.put("k", "v"));
     look(&etcd, &[]).expect(0);
 }

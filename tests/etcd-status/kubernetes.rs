@@ -90,8 +90,7 @@ fn m1_unstarted_through_the_api_server() {
         .says(&format!("was added with peer URL {url}, but never started"));
     let server = format!("--server={}", stacked.cluster.server());
     let ran = through(&stacked, &[&server]).expect(1);
-    let alias = ran.stdout.lines().find(|line| line.contains("alias etcdctl="));
-    assert!(alias.is_some_and(|alias| alias.contains(&server)), "{}", ran.text());
+    assert!(ran.hint("kubectl etcd-status remove").contains(&server));
 }
 
 /// The kernel of a frozen member still accepts connections, but the run ends in time.
@@ -160,8 +159,7 @@ fn a1_names_the_full_member() {
             .says("CRIT A1  alarm NOSPACE on cp2")
             .says_nothing_of("NOSPACE on cp1")
             .says_nothing_of("NOSPACE on cp3");
-        // The hints work in a pod, where etcdctl and its certificates are.
-        ran.says("alias etcdctl='kubectl exec -n kube-system etcd-cp");
+        ran.says("'kubectl etcd-status usage");
     }
 }
 
@@ -185,14 +183,14 @@ fn m3_m4_f3_members_and_nodes() {
     });
     // etcdctl in a pod returns its name. Without permission for that, only the ID is known.
     ran.says("WARN M3  no node has the name or an address of member cp3")
-        .says("etcdctl member remove ");
+        .says("kubectl etcd-status remove ");
     let look = cluster.user_with_roles("look", &["etcd-status-look", "etcd-status-nodes"]);
     let ran = wait_for("the roles to be in force", DEFAULT_TIMEOUT, || {
         let ran = as_user(&look, &[]);
         ran.text().contains("M3").then_some(ran)
     });
     ran.says("has no etcd pod: its node may be deleted")
-        .says("etcdctl member remove ");
+        .says("kubectl etcd-status remove ");
     let flags = etcd.flags();
     let certificates: Vec<&str> = flags.iter().skip(1).map(String::as_str).collect();
     let seen = through(&stacked, &[&certificates[..], &["-o", "json"]].concat()).json();

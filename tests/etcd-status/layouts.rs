@@ -233,5 +233,39 @@ fn a_sound_rke2_gets_no_advice() {
     let ran = wait_for("a leader", DEFAULT_TIMEOUT, || {
         Some(through(&stacked, &[])).filter(|ran| ran.stdout.starts_with("AT RISK"))
     });
-    ran.says("rke2 manages the members").says_nothing_of("member remove");
+    ran.says("rke2 manages the members")
+        .says_nothing_of("etcd-status remove");
+}
+
+/// Each machine also has the files of a kubeadm control plane.
+#[test]
+fn only_a_stacked_etcd_gets_advice_of_kubeadm() {
+    if !Hosts::can_run() {
+        return;
+    }
+    let bed = Hosts::start(2);
+    let (host, other) = (bed.host(1), bed.host(2));
+    let pod = json!({"spec": {"containers": [{"command": ["kube-apiserver", "--etcd-servers=https://etcd:2379"]}]}});
+    for host in bed.iter() {
+        write(host, "/etc/kubernetes/pki/ca.crt", "");
+        write(host, "/etc/kubernetes/manifests/kube-apiserver.yaml", pod.to_string());
+    }
+    let has_no_wrong_advice = |text: &str| {
+        let ran: Ran = by_ssh(&bed, &[]);
+        for wrong in ["kubeadm", "--rejoin", "was reset", "static pod", "AllowTcpForwarding"] {
+            ran.says(text).says_nothing_of(wrong);
+        }
+    };
+    // Only the process shows its settings.
+    let unit: String = install(host, "systemd").replace(
+        ". /etc/etcd.env",
+        "sed s/2379/4001/ /etc/etcd.env >/run/env; rm /etc/etcd.env; . /run/env",
+    );
+    write(host, "/etc/systemd/system/etcd.service", "[Service]");
+    let member = start(host, &unit);
+    has_no_wrong_advice("OK 1/1");
+    stop(host, member);
+    has_no_wrong_advice("'systemctl start etcd'");
+    write(other, "/var/lib/rancher/rke2/server/db/etcd/name", "");
+    has_no_wrong_advice("'systemctl start rke2-server'");
 }

@@ -16,8 +16,8 @@ fn m1_a_voter_that_never_started() {
         .says("CRIT Q2")
         .says("CRIT M1")
         .says("but never started: it counts as a failed voter")
-        .says("etcdctl member remove ")
-        .says("Before you run etcdctl:\n  export ETCDCTL_ENDPOINTS=https://");
+        .says("kubectl etcd-status remove ")
+        .says_nothing_of("etcdctl");
     let health = etcd.etcdctl(&["endpoint", "health", "--cluster"]);
     assert!(health.status.success(), "etcdctl says that all is well");
 }
@@ -56,7 +56,7 @@ fn m5_loopback_urls() {
     let id = id_of(&etcd, "cp1");
     etcd.ctl(&["member", "update", &id, "--peer-urls=https://127.0.0.1:2380"]);
     look(&etcd, &["what-if", "add", "cp2", "learner"])
-        .says("cp2 cannot reach cp1 at https://127.0.0.1:2380: first run 'etcdctl member update'");
+        .says("cp2 cannot reach cp1 at https://127.0.0.1:2380: first run 'kubectl etcd-status update'");
     let url = format!("--peer-urls={}", etcd.peer_url(2));
     etcd.ctl(&["member", "add", "cp2", "--learner", &url]);
     look(&etcd, &[])

@@ -43,7 +43,7 @@ fn m12_stopped_nodes_with_and_without_sudo() {
     let stopped = findings(&seen, "M12");
     assert_eq!(stopped.len(), 3, "{seen:#}");
     let hint = stopped[0]["hint"].as_str().unwrap();
-    let command = "on node cp1, as root: 'mv /etc/kubernetes/old/etcd.yaml /etc/kubernetes/manifests'";
+    let command = "move it back: 'kubectl etcd-status recover";
     assert!(hint.starts_with(command), "{hint}");
     let hint = stopped[2]["hint"].as_str().unwrap();
     let command = "on node cp3, as root: 'findmnt -T /var/lib/etcd'";

@@ -143,7 +143,7 @@ fn h1_data_that_differ() {
     ran.says("CRIT H1  members store different data at revision 2: ")
         .says(" on cp1, cp2")
         .says(" on cp3")
-        .says("before you change anything, save a snapshot of each member: 'etcdctl snapshot save FILE'");
+        .says("before you change anything, save a snapshot of each member: 'kubectl etcd-status snapshot save");
     let health = etcd.etcdctl(&["endpoint", "health"]);
     assert!(health.status.success(), "etcdctl says that all is well");
 }

@@ -84,7 +84,7 @@
   meaning: >-
     The member list has a member without a name: it was added, but its process never joined. A voter (CRIT) counts as failed. A
     learner (WARN) does not change the quorum, but etcd accepts no other learner.
-  fix: Start the member, or remove it with `etcdctl member remove ID`.
+  fix: Start the member, or remove it with `kubectl etcd-status remove MEMBER`.
   sources: [https://etcd.io/docs/v3.6/op-guide/runtime-configuration/, https://github.com/k3s-io/k3s/issues/11231]
 
 - id: M2
@@ -94,7 +94,7 @@
   meaning: >-
     A learner receives the data but does not vote. INFO if you can promote it, WARN if it lags behind or does not work. etcd
     itself allows the promotion at 90 % of the leader's raft index, which can still be millions of entries behind.
-  fix: Promote it with `etcdctl member promote ID` when it has no lag.
+  fix: Promote it with `kubectl etcd-status promote MEMBER` when it has no lag.
   sources: [https://etcd.io/docs/v3.6/learning/design-learner/, https://github.com/siderolabs/talos/issues/13710]
 
 - id: M3
@@ -104,7 +104,7 @@
     No node has the name or an address of this member: the node was deleted, but its member was not removed. `kubeadm join`
     fails until you remove it. With `--ssh`, also if the node was reset. While the API server is down, the check uses the nodes of
     an earlier run.
-  fix: If the machine is permanently lost, remove the member with `etcdctl member remove ID`.
+  fix: If the machine is permanently lost, remove the member with `kubectl etcd-status remove MEMBER`.
   sources: [https://github.com/kubernetes/kubeadm/issues/1300, https://github.com/kubernetes-sigs/cluster-api/issues/13221]
 
 - id: M4
@@ -114,7 +114,7 @@
     A control plane node has no etcd member, although the others have one. Its join failed, or its member was removed.
   fix: >-
     If the node has an etcd pod, first compare `etcdctl member list` on each member: a wrong list can hide a member that works. Only
-    if none lists the node, and kubeadm has installed it, run `kubeadm reset` on it and join it again.
+    if none lists the node, and kubeadm has installed it, run `kubectl evacuate NODE --rejoin`.
   sources: [https://etcd.io/docs/v3.6/op-guide/runtime-configuration/]
 
 - id: M5
@@ -124,7 +124,7 @@
     Two members have the same name or URL, or a member advertises a URL that works only on its own machine. Clients connect to
     client URLs, and other members to peer URLs.
   fix: >-
-    Correct peer URLs with `etcdctl member update ID --peer-urls=...`, and client URLs with `--advertise-client-urls` of the
+    Correct peer URLs with `kubectl etcd-status update MEMBER PEER-URL`, and client URLs with `--advertise-client-urls` of the
     member.
   sources: [https://github.com/kubernetes/kubeadm/issues/1950, https://github.com/etcd-io/etcd/issues/7588]
 
@@ -134,7 +134,7 @@
   meaning: >-
     The peer URL of a member has the client port (2379). Members connect to each other on port 2380, so this member can never
     join.
-  fix: Correct the port with `etcdctl member update ID --peer-urls=...`, or remove the member and add it again.
+  fix: Correct the port with `kubectl etcd-status update MEMBER PEER-URL`, or remove the member and add it again.
   sources: [https://etcd.io/docs/v3.6/op-guide/configuration/]
 
 - id: M7
@@ -179,7 +179,7 @@
     In two samples, no other member can connect to the peer URL of a healthy member. Or its peer URL is on another host than its
     client URL, and no other member is like that. The member works now, because it has connected to the others. After a
     restart of the others, it stays disconnected.
-  fix: Correct the URL with `etcdctl member update ID --peer-urls=...`.
+  fix: Correct the URL with `kubectl etcd-status update MEMBER PEER-URL`.
   sources: [https://github.com/k3s-io/k3s/issues/4296, https://github.com/siderolabs/talos/issues/6080]
 
 - id: M11
@@ -214,7 +214,7 @@
   levels: WARN, CRIT
   meaning: >-
     With `--ssh`: etcd does not run on a node, although its manifest exists, or its member does not work. The finding shows the
-    reason: a stopped kubelet, or a known error at the end of the log of etcd. CRIT without a quorum.
+    reason: swap, the kubelet or its runtime, or a known error at the end of the log of etcd. CRIT without a quorum.
   fix: >-
     Run the command in the hint. If a member seems to have lost its data, first check whether its disk is mounted:
     `findmnt -T /var/lib/etcd`.
@@ -379,7 +379,7 @@
     (INFO). For certificates with a lifetime below 90 days, the limits are the last third and the last tenth. Open connections
     continue after that date, new ones fail.
   fix: >-
-    With kubeadm, run on the node of the member `kubeadm certs renew etcd-server` and `kubeadm certs renew etcd-peer`, then restart etcd.
+    With kubeadm, run `kubectl etcd-status recover --renew-certs --sudo`.
   sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 - id: C3

@@ -70,3 +70,10 @@ pub struct Consent {
     /// The time limit of each step.
     pub wait: Duration,
 }
+
+/// The flags of `recover` that are no part of its operation.
+#[derive(Debug, Clone, Default)]
+pub struct Extras {
+    pub renew_certs: bool,
+    pub etcdutl: Option<String>,
+}

@@ -78,7 +78,10 @@ impl After<'_> {
                 }
             }
         }
-        render::report::show(ui, state, ended.outcome, self.verb, &moves, complete);
+        // The step has ended the pods whose end no kubelet confirmed.
+        if !(self.has_step && ended.outcome == Outcome::Done && options.allowed.skip_deleted_after > 0) {
+            render::report::show(ui, state, ended.outcome, self.verb, &moves, complete);
+        }
         if !self.has_step {
             render::report::show_way_back(ui, state);
         }

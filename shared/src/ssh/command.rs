@@ -176,7 +176,7 @@ fn options<'a>(args: &'a SshArgs, is_shared: bool, purpose: Purpose<'_>) -> Vec<
 }
 
 /// The command with which users can try the same connection.
-fn by_hand(args: &SshArgs, address: &str) -> String {
+pub(super) fn by_hand(args: &SshArgs, address: &str) -> String {
     let port = args.ssh_port.map(|port| port.to_string());
     let file = args.ssh_identity.as_ref().map(|file| file.to_string_lossy());
     let mut line: Vec<&str> = Vec::new();

@@ -215,6 +215,16 @@ impl Host {
         self.is_local
     }
 
+    /// The command with which the user runs another one there as root.
+    pub fn by_hand(&self, command: &str) -> String {
+        let login: String = if self.is_local {
+            String::new()
+        } else {
+            command::by_hand(&self.shared.args, &self.address) + " "
+        };
+        format!("{login}{}{command}", if self.shared.args.sudo { "sudo " } else { "" })
+    }
+
     /// The name of the node.
     pub fn node(&self) -> &str {
         &self.node

@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use super::{ASIDE, MANIFESTS, PKI, findings, row, verdict};
+use super::{ASIDE, MANIFESTS, findings, row, verdict};
 use crate::site::Site;
 
 pub fn moved_manifests(site: &Site) {
@@ -24,8 +24,7 @@ pub fn moved_manifests(site: &Site) {
         hint.starts_with("start cp2, cp3 (see M12); do not add or remove members; "),
         "{hint}"
     );
-    let file = "/var/lib/etcd/FILE";
-    site.sh("cp1", &format!("{} && test -s {file} && rm {file}", command_in(hint)));
+    site.paste(command_in(hint)).expect(0).says("saved");
 
     site.move_aside(&["cp1"]);
     // The nodes of the first status.
@@ -39,9 +38,7 @@ pub fn moved_manifests(site: &Site) {
     let seen = site.status_until(verdict("LOST"));
     let hint = hint_of(&seen, "Q1", LOST);
     assert!(hint.starts_with("start etcd on cp1, cp2, cp3 (see M12); "), "{hint}");
-    for number in 1..=3 {
-        site.sh(&format!("cp{number}"), command_to_start(&seen, number));
-    }
+    follow(site, command_to_start(&seen, 1));
     site.status_until(verdict("OK"));
 }
 
@@ -52,26 +49,8 @@ pub fn copied_certificates(site: &Site) {
     assert_ne!(row(&seen, "cp3")["state"], "Healthy");
     let evidence = "the peer certificate of node cp3 was copied from node cp1: other members reject it";
     let hint = hint_of(&seen, "C4", evidence);
-    let steps = "on node cp3, delete /etc/kubernetes/pki/etcd/peer.crt and peer.key, then run 'kubeadm ";
-    assert!(hint.starts_with(steps), "{hint}");
-    site.sh(
-        "cp3",
-        &format!("cd {PKI} && rm peer.crt peer.key && {}", command_in(hint)),
-    );
-
-    // Now the member answers clients, with the other copy.
-    let is_copied = |seen: &Value| !findings(seen, "C4").is_empty();
-    let seen = site.status_until(|seen| verdict("OK")(seen) && is_copied(seen));
-    let hint = hint_of(&seen, "C4", "cp1 and cp3 use the same certificate");
-    assert!(
-        hint.contains("/server.crt and server.key, then run 'kubeadm "),
-        "{hint}"
-    );
-    site.sh(
-        "cp3",
-        &format!("cd {PKI} && rm server.crt server.key && {}", command_in(hint)),
-    );
-    site.status_until(|seen| verdict("OK")(seen) && !is_copied(seen));
+    follow(site, command_in(hint));
+    site.status_until(|seen| verdict("OK")(seen) && findings(seen, "C4").is_empty());
 }
 
 /// Only checksums show whether data differ. The sizes differ by free space.
@@ -87,7 +66,7 @@ pub fn different_sizes(site: &Site) {
             evidence.ends_with(": the difference is free space, not other data"),
             "{evidence}"
         );
-        site.sh("cp1", command_in(hint_of(&seen, "D4", "the database has ")));
+        follow(site, command_in(hint_of(&seen, "D4", "the database has ")));
     }
     site.status_until(|seen| verdict("OK")(seen) && !differs(seen));
 }
@@ -103,8 +82,8 @@ pub fn failed_join(site: &Site) {
         was not removed";
     let hint = hint_of(&seen, "M3", evidence);
     let id = row(&seen, "cp3")["id"].as_str().unwrap();
-    assert_eq!(command_in(hint), format!("etcdctl member remove {id}"));
-    site.sh("cp1", command_in(hint));
+    assert!(command_in(hint).contains(&format!("remove {id}")));
+    follow(site, command_in(hint));
 
     site.move_aside(&["cp2"]);
     // kubeadm would try for five minutes.
@@ -116,14 +95,10 @@ pub fn failed_join(site: &Site) {
     let evidence = "etcd accepts no writes: 0 of 2 voters are healthy, the quorum is 2; not answering: cp2";
     assert!(hint_of(&seen, "Q1", evidence).starts_with("start cp2 (see M12); do not add or remove members; "));
     let evidence = "control plane node cp3 has no etcd member: its join did not finish";
-    assert_eq!(
-        hint_of(&seen, "M4", evidence),
-        "start the other members first, because a join needs a quorum; then run 'kubeadm reset' on that node, and join it \
-         again"
-    );
-    site.sh("cp2", command_to_start(&seen, 2));
+    let rejoin: &str = command_in(hint_of(&seen, "M4", evidence));
+    follow(site, command_to_start(&seen, 2));
     site.judge("cp3");
-    site.run(&(site.rejoin_line("cp3") + " --control-plane")).expect(0);
+    follow(site, &format!("{rejoin} --ignore-preflight-errors=SystemVerification"));
 }
 
 /// The command that starts the control plane of a node again, from the hint of M12.
@@ -131,9 +106,7 @@ pub fn failed_join(site: &Site) {
 fn command_to_start(seen: &Value, number: usize) -> &str {
     let evidence =
         format!("etcd does not run on node cp{number}: its static pod manifest is not in {MANIFESTS}, but in {ASIDE}");
-    let hint = hint_of(seen, "M12", &evidence);
-    assert_eq!(hint, format!("on node cp{number}, as root: 'mv {ASIDE} {MANIFESTS}'"));
-    command_in(hint)
+    command_in(hint_of(seen, "M12", &evidence))
 }
 
 /// The hint of the finding whose evidence begins like this.
@@ -153,4 +126,9 @@ fn command_in(hint: &str) -> &str {
         panic!("no command in {hint:?}");
     };
     command
+}
+
+#[track_caller]
+fn follow(site: &Site, command: &str) {
+    site.paste(&format!("{command} --yes")).expect(0);
 }

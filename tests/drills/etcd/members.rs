@@ -1,6 +1,7 @@
 //! Changes of members while etcd has a quorum.
 
-use super::removal_by_hand;
+use testsupport::Live;
+
 use crate::site::Site;
 
 pub fn different_sizes(site: &Site) {
@@ -14,7 +15,7 @@ pub fn different_sizes(site: &Site) {
     let before: [u64; 2] = ["cp1", "cp2"].map(size);
     site.incident("etcd-status --sudo", "")
         .says("OK 3/3")
-        .says_nothing_of("H1");
+        .says("The hashes agree: 3 of 3");
     site.incident("etcd-status defrag", "--yes")
         .expect(0)
         .says("member/cp1 defragmented")
@@ -53,22 +54,31 @@ pub fn dead(site: &Site) {
 
 /// It has the client port as its peer URL. Each printed way removes it.
 pub fn never_started(site: &Site) {
-    let on_node = |tool: &str| {
+    for access in ["", &format!("--sudo {} --server=https://10.77.0.1:1", site.addresses())] {
         site.add_voter(2379);
-        let lines: String = removal_by_hand(site.etcd("--server=https://10.77.0.1:1").says(tool));
-        assert!(site.cluster.host("cp1").read(&["sh", "-c", &lines]).contains("removed"));
-    };
-    let on_all = |lines: &str| ["cp1", "cp2", "cp3"].map(|node| site.sh(node, lines));
-    site.add_voter(2379);
-    site.broken("etcd");
-    site.admin(&removal_by_hand(&site.run("etcd-status --timeout=10s")));
-    on_node("etcdctl");
-    on_all("mv /usr/bin/etcdctl /root; ln -s /opt/drill/crictl /usr/bin");
-    on_node("crictl exec");
-    on_all("mv /root/etcdctl /usr/bin; rm /usr/bin/crictl");
+        site.broken("etcd");
+        let hint: String = site
+            .run(&format!("etcd-status --timeout=10s {access}"))
+            .hint("kubectl etcd-status remove");
+        site.paste(&format!("{hint} --yes")).expect(0);
+    }
     site.add_voter(2379);
     site.run("etcd-status recover --yes --timeout=10s")
         .expect(0)
         .says("removed")
         .says("etcd: OK 3/3");
+}
+
+/// kubeadm adds the member itself.
+pub fn new_node(site: &Site) {
+    site.evacuate("cp3 --reset --yes").expect(0);
+    let mut live = Live::start(site.command("etcd-status add cp3 10.77.0.13 --yes --timeout=10s"));
+    live.wait_for("waiting until cp3 has joined");
+    let join: String = site.sh("cp1", live.said().split('\'').nth(1).unwrap());
+    // The hosts have no registry, and lack the image of CoreDNS.
+    site.sh(
+        "cp3",
+        &format!("{} --ignore-preflight-errors=SystemVerification,ImagePull", join.trim()),
+    );
+    live.finish().expect(0).says("etcd: OK 3/3").says_nothing_of("member/");
 }

@@ -1,8 +1,11 @@
 //! `kubectl etcd-status`.
 
+pub mod control_plane;
+mod faults;
 pub mod hints;
 pub mod local;
 pub mod members;
+pub mod random;
 pub mod recover;
 pub mod restore;
 pub mod status;
@@ -130,16 +133,4 @@ fn findings<'a>(seen: &'a Value, id: &str) -> Vec<&'a Value> {
         .iter()
         .filter(|finding| finding["id"] == id)
         .collect()
-}
-
-/// The printed alias of etcdctl, and the command that removes a member.
-#[track_caller]
-fn removal_by_hand(ran: &Ran) -> String {
-    let alias = ran
-        .says("Before you run")
-        .stdout
-        .lines()
-        .skip_while(|line| !line.starts_with("Before you run"))
-        .nth(1);
-    format!("{}\n{}", alias.unwrap(), ran.hint("etcdctl member remove"))
 }

@@ -9,9 +9,12 @@ const EXPIRE: &str = r"sed 's/^clusterName:/certificateValidityPeriod: 1s\n&/' /
 for name in healthcheck-client server; do kubeadm certs renew etcd-$name --config /root/short.yaml; done";
 
 #[track_caller]
-fn recover(site: &Site) -> Ran {
-    site.incident("etcd-status recover --sudo", &format!("--yes {}", site.addresses()))
-        .expect(0)
+pub fn recover(site: &Site) -> Ran {
+    let ran: Ran = site
+        .incident("etcd-status recover --sudo", &format!("--yes {}", site.addresses()))
+        .expect(0);
+    site.works_at_once();
+    ran
 }
 
 /// On one node, then on two, then on all.
@@ -38,6 +41,12 @@ pub fn copied_pki(site: &Site) {
     site.status_until(verdict("AT RISK"));
     site.broken("api");
     recover(site);
+    site.try_sh(
+        "cp3",
+        "openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -ext subjectAltName",
+    )
+    .says("cp3")
+    .says_nothing_of("cp1");
 }
 
 pub fn interrupted(site: &Site) {

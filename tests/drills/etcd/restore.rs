@@ -1,6 +1,9 @@
 //! `recover --from`.
 
-use super::{row, verdict};
+use super::{
+    faults::{LOG, RESTART},
+    row, verdict,
+};
 use crate::site::Site;
 
 /// A voter that was added beside a dead one raises the quorum to three of four.
@@ -52,21 +55,18 @@ pub fn snapshot(site: &Site) {
     site.etcd("recover --from=cp1 --confirm=cp1")
         .expect(3)
         .says("has not lost its quorum");
+    // Watchers are then far ahead of the snapshot.
+    site.sh("cp1", "timeout 15 etcdctl check perf --load=s >/dev/null || :");
+    site.admin("kubectl label -A pods,nodes,services,endpointslices --all later=yes");
     site.control_plane().iter().for_each(|node| site.damage(node));
     site.broken("etcd");
-    if site.is_old {
-        site.etcd("recover --from=etcd.db").expect(3).says("copy etcdutl");
-        site.install("cp1", testsupport::program("etcdutl-3.5").unwrap(), "etcdutl");
-    }
+
     site.etcd("recover --from=etcd.db --yes").expect(3).says("--confirm=");
     site.etcd("recover --from=etcd.db --confirm=etcd.db")
         .expect(0)
         .says("etcd: OK 3/3");
     assert_eq!(
-        site.sh(
-            "cp1",
-            "rm -f /usr/local/bin/etcdutl; cat /var/lib/etcd/member-before-*/snap/db"
-        ),
+        site.sh("cp1", " cat /var/lib/etcd/member-before-*/snap/db"),
         "damaged\n"
     );
 }
@@ -88,7 +88,48 @@ pub fn lost_machines(site: &Site) {
     site.etcd("recover --from=cp1 --powered-off=cp1,cp2,cp3")
         .expect(3)
         .says("cp1 is not powered off");
-    follow_ranking(site, "etcd: OK 1/1");
+    follow_ranking(site, "kubectl evacuate node/cp3 --rejoin");
     // DNS can have run there.
     site.admin("until kubectl -n kube-system delete pod -l k8s-app=kube-dns --field-selector=spec.nodeName!=cp1 --wait=false; do sleep 1; done");
+}
+
+/// The only member, without a snapshot.
+pub fn damaged_log(site: &Site) {
+    site.sh("cp1", &format!("{LOG}; {RESTART}"));
+    site.broken("etcd");
+    site.etcd("recover").expect(3).says("recover --from=cp1");
+    site.incident(
+        "etcd-status recover --from=NODE --sudo",
+        &format!("--from=cp1 --confirm=cp1 {}", site.addresses()),
+    )
+    .expect(0)
+    .says("it lacks what only its log has");
+    site.works_at_once();
+}
+
+pub fn with_etcdutl(site: &Site) {
+    site.admin("etcd >/dev/null 2>&1 & until etcdctl put k v; do :; done; etcdctl snapshot save other.db; kill $!");
+    site.etcd("recover --from=other.db")
+        .expect(3)
+        .says("a snapshot of another cluster");
+    site.etcd("snapshot save own.db").expect(0);
+    let restore = |tool: &str| site.etcd(&format!("recover --from=own.db --confirm=own.db --etcdutl={tool}"));
+    restore("own.db").expect(2).says("no program for Linux");
+    restore("/bin/true")
+        .expect(1)
+        .says("is no etcdutl")
+        .says_nothing_of("etcd stopped");
+    site.admin("kubectl create configmap later");
+    restore("$(command -v etcdutl-3.5)")
+        .expect(0)
+        .says_nothing_of("another cluster");
+    assert!(row(&site.status_until(verdict("OK")), "cp1")["revision"].as_u64() > Some(1_000_000_000));
+    site.try_admin("kubectl get configmap later").expect(1);
+    // The way back, as in the manual.
+    site.sh("cp1", "systemctl stop kubelet; pkill -KILL -x 'etcd|kube-apiserver'; cd /srv/etcd; mv -T member member-restored; mv -T $(ls -d member-before-* | tail -n 1) member");
+    super::recover::recover(site);
+    site.admin(
+        "kubectl get configmap later; kubectl -n kube-system rollout restart daemonset/kube-proxy deployment/coredns",
+    );
+    site.nodes.iter().for_each(|node| drop(site.sh(node, RESTART)));
 }

@@ -3,6 +3,7 @@
 pub mod control_plane;
 pub mod docker;
 pub mod drain;
+pub mod history;
 pub mod images;
 pub mod reboot;
 pub mod reset;

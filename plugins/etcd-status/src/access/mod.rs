@@ -57,6 +57,7 @@ pub struct Access {
     collector: Collector,
     source: Source,
     credentials: Credentials,
+    options: Options,
 }
 
 enum Source {
@@ -114,6 +115,7 @@ impl Access {
             collector,
             source,
             credentials: files.credentials(&options),
+            options,
         })
     }
 
@@ -158,6 +160,32 @@ impl Access {
             }
         }
         look
+    }
+
+    pub(crate) fn connection(&self) -> Option<&Connection> {
+        match &self.source {
+            Source::Kubernetes(connection) => Some(connection),
+            Source::Ssh(nodes) => nodes.connection.as_ref().ok(),
+            Source::Endpoints(_) => None,
+        }
+    }
+
+    /// Reads the kubeconfig again: it can be one that this run has renewed.
+    pub(crate) async fn reconnect(&self, ui: &Ui) -> Option<Connection> {
+        let connection = connect(&self.options, ui).await.ok().or(self.connection().cloned());
+        connection.filter(|connection| connection.user.is_some())
+    }
+
+    /// Any node, by SSH.
+    pub(crate) fn host(&self, node: &k8s_openapi::api::core::v1::Node) -> Option<upkeep::ssh::Host> {
+        let Source::Ssh(nodes) = &self.source else { return None };
+        let (address, _) = upkeep::ssh::address(node, &self.options.ssh.as_ref()?.ssh_hosts)?;
+        Some(
+            nodes
+                .hosts
+                .host(node.metadata.name.as_ref()?, &address)
+                .pinned(&node.status.as_ref()?.node_info.as_ref()?.machine_id),
+        )
     }
 
     /// Queries a removed member no longer: a request for its status can crash it, or hang.

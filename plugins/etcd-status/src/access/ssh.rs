@@ -40,7 +40,7 @@ pub struct Nodes {
     /// `--ssh-host`: names and addresses.
     named: BTreeMap<String, String>,
     /// The API server, or why the kubeconfig does not lead to it.
-    connection: Result<Connection, String>,
+    pub connection: Result<Connection, String>,
     /// For the login and the files of one node.
     limit: Duration,
 }

@@ -2,12 +2,14 @@
 
 mod lock;
 mod node;
+mod restore;
 mod runner;
 pub mod snapshot;
 mod steps;
 mod usage;
+mod verify;
 
 pub use self::{
-    runner::{control_plane_lock, operate, operate_within},
+    runner::{control_plane_lock, operate, operate_with, operate_within},
     usage::usage,
 };

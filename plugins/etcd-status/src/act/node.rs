@@ -2,6 +2,7 @@
 
 use std::{fs::File, io::Read as _, net::IpAddr, time::Duration};
 
+use k8s_openapi::api::core::v1 as core;
 use serde_json::{Value, json};
 use upkeep::{
     Error, Result,
@@ -10,18 +11,24 @@ use upkeep::{
     ssh::{Host, Script},
     ui::{Ui, human_bytes},
 };
+use upkeep_etcd::{Member, StoredMember};
 
 use super::snapshot::Progress;
 use crate::{
     access::Look,
     decide::host,
-    facts::Restore,
-    plan::{Cluster, Node, Task},
+    facts::control_plane::API_SERVER,
+    plan::{Cluster, Issued, Node, Task},
 };
 
-const SCRIPT: Script = Script::on_node(include_str!("node.sh"));
+const SCRIPT: Script = Script::on_node(concat!(
+    include_str!("../gather/machines/processes.sh"),
+    include_str!("certificates.sh"),
+    include_str!("node.sh")
+));
 /// A part of an upload, in bytes.
 const PART: u64 = 16 << 20;
+const TOOL: &str = "/etc/kubernetes/kubectl-upkeep/etcdutl";
 
 /// Runs a function of `node.sh`.
 pub async fn change(_: Permit<'_>, host: &Host, words: &[&str], input: &[u8], limit: Duration) -> Result<()> {
@@ -37,7 +44,7 @@ pub async fn locks(host: &Host, limit: Duration) -> Result<Vec<String>> {
 }
 
 async fn script(host: &Host, words: &[&str], input: &[u8], limit: Duration) -> Result<String> {
-    let output = host.call(SCRIPT, words, input, limit).await?;
+    let output = host.call(SCRIPT, &[&["", ""], words].concat(), input, limit).await?;
     Ok(String::from_utf8_lossy(&output).into_owned())
 }
 
@@ -55,7 +62,7 @@ impl<'a> Target<'a> {
             Some(Self {
                 host: look.hosts.get(name)?,
                 node,
-                manifest: &node.manifest()?.path,
+                manifest: node.manifest().map_or("", |manifest| &manifest.path),
                 limit,
             })
         };
@@ -67,32 +74,16 @@ impl<'a> Target<'a> {
         match task {
             Task::PutBack(files) => self.put_back(permit, files).await,
             Task::StartKubelet => self.call(permit, &["start_kubelet"], b"").await,
-            Task::Issue { name, stem, hosts, .. } => {
-                let address = self
-                    .node
-                    .peer_url()
-                    .and_then(host)
-                    .filter(|host| host.parse::<IpAddr>().is_ok());
-                let (address, member, hosts) = (
-                    json!(address.unwrap_or_default()),
-                    json!(self.node.member()),
-                    json!(hosts),
-                );
-                self.call(
-                    permit,
-                    &[
-                        "issue",
-                        name,
-                        stem,
-                        &address.to_string(),
-                        &member.to_string(),
-                        &hosts.to_string(),
-                    ],
-                    b"",
-                )
-                .await
+            Task::StartRuntime(unit) => self.call(permit, &["start_unit", unit], b"").await,
+            Task::SwapOff => self.call(permit, &["swap_off"], b"").await,
+            Task::Restart(names) => self.call(permit, &[&["restart"], &names[..]].concat(), b"").await,
+            Task::RestartWatchers => self.call(permit, &["restart_addons"], b"").await,
+            Task::Issue(all) => self.issue(permit, all).await,
+            Task::UploadTool(file) => {
+                self.upload(permit, file, TOOL, ui).await?;
+                self.call(permit, &["check_tool"], b"").await
             }
-            Task::Stop => self.call(permit, &["stop", self.manifest, data], b"").await,
+            Task::Stop => self.call(permit, &["stop", self.manifest], b"").await,
             Task::Start { flags, aside } => {
                 let text = document(Format::Yaml, &with_flags(self.pod().await?, flags))?;
                 self.put_back(permit, &self.node.moved_with_it()).await?;
@@ -107,7 +98,10 @@ impl<'a> Target<'a> {
                 self.call(permit, &["record"], json!(record).to_string().as_bytes())
                     .await
             }
-            Task::Upload(record) => self.upload(permit, record, ui).await,
+            Task::Upload(record) => {
+                self.upload(permit, &record.from, &format!("{data}/upload.db"), ui)
+                    .await
+            }
             Task::Restore(record) => {
                 let (image, name, url) = (
                     self.image().await?,
@@ -135,8 +129,49 @@ impl<'a> Target<'a> {
         }
     }
 
-    /// Whether the node has the disk space and the program for a restore. `upload` is the size of a snapshot.
-    pub async fn check_restore(&self, upload: Option<u64>) -> Result<()> {
+    async fn issue(&self, permit: Permit<'_>, all: &[Issued]) -> Result<()> {
+        let (node, plane) = (self.node, &self.node.local.control_plane);
+        let address: Option<String> = plane
+            .flag(API_SERVER, "advertise-address")
+            .map(str::to_owned)
+            .or(node.peer_url().and_then(host))
+            .filter(|host| host.parse::<IpAddr>().is_ok());
+        let hosts = |name: &str| all.iter().find(|one| one.leaf.name == name).map(|one| &one.hosts);
+        let (name, services) = (
+            node.local.kubelet_name().unwrap_or(node.member()),
+            plane
+                .flag(API_SERVER, "service-cluster-ip-range")
+                .and_then(|ranges| ranges.split(',').next()),
+        );
+        let init = json!({"localAPIEndpoint": {"advertiseAddress": address},
+            "nodeRegistration": {"name": name, "criSocket": "unix:///run/unused.sock"}});
+        let cluster = json!({"networking": {"serviceSubnet": services}, "apiServer": {"certSANs": hosts("apiserver")},
+            "etcd": {"local": {"serverCertSANs": hosts("etcd-server"), "peerCertSANs": hosts("etcd-peer")}}});
+        let mut words: Vec<String> = vec!["issue".to_owned(), init.to_string(), cluster.to_string()];
+        words.extend(all.iter().map(|one| format!("{}={}", one.leaf.name, one.leaf.file)));
+        self.call(permit, &Vec::from_iter(words.iter().map(String::as_str)), b"")
+            .await
+    }
+
+    /// All that its database names.
+    pub async fn stored_members(&self) -> Result<Vec<Member>> {
+        let lines: String = script(self.host, &["stored_members", self.node.local.data()], b"", self.limit).await?;
+        Ok(lines
+            .lines()
+            .filter_map(|line| serde_json::from_str::<StoredMember>(line).ok())
+            .map(Member::from)
+            .collect())
+    }
+
+    /// All Nodes, without the kubeconfig of the user.
+    pub async fn nodes(&self) -> Result<Vec<core::Node>> {
+        let list = serde_json::from_str::<Value>(&script(self.host, &["nodes"], b"", self.limit).await?);
+        list.and_then(|mut list| serde_json::from_value(list["items"].take()))
+            .map_err(|error| Error::failed("cannot list the nodes").caused_by(error))
+    }
+
+    /// Whether the node has the disk space for a restore. `upload` is the size of a snapshot.
+    pub fn check_space(&self, upload: Option<u64>) -> Result<()> {
         let (name, local) = (&self.node.name, &self.node.local);
         let database = local
             .folders
@@ -157,20 +192,40 @@ impl<'a> Target<'a> {
             ))
             .hint("free space on that disk"));
         }
+        Ok(())
+    }
+
+    /// Whether its program for a restore can raise the revision.
+    pub async fn can_bump(&self) -> Result<bool> {
+        let name = &self.node.name;
         match script(self.host, &["has_etcdutl", &self.image().await?], b"", self.limit)
             .await?
             .trim()
         {
-            "yes" => Ok(()),
+            "bump-revision" => Ok(true),
+            "initial-cluster" => Ok(false),
             _ => Err(Error::refused(format!(
-                "node {name} has no etcdutl that can raise the revision, neither in the image of etcd nor in PATH"
+                "node {name} has no etcdutl, neither in the image of etcd nor in PATH"
             ))
-            .hint("copy etcdutl 3.5.10 or later to /usr/local/bin on that node")),
+            .hint("add --etcdutl=FILE, with a build for that node")),
         }
     }
 
-    async fn call(&self, permit: Permit<'_>, words: &[&str], input: &[u8]) -> Result<()> {
-        change(permit, self.host, words, input, self.limit).await
+    async fn call(&self, _: Permit<'_>, words: &[&str], input: &[u8]) -> Result<()> {
+        let urls: String = ["listen-client-urls", "advertise-client-urls"]
+            .map(|flag| self.node.flag(flag).unwrap_or_default())
+            .join(",")
+            + ",https://127.0.0.1:2379";
+        Ok(self
+            .host
+            .call(
+                SCRIPT,
+                &[&[self.node.local.data_flag(), &urls], words].concat(),
+                input,
+                self.limit,
+            )
+            .await
+            .map(drop)?)
     }
 
     async fn put_back(&self, permit: Permit<'_>, files: &[String]) -> Result<()> {
@@ -209,15 +264,14 @@ impl<'a> Target<'a> {
     }
 
     /// etcdutl verifies the checksum of the copy.
-    async fn upload(&self, permit: Permit<'_>, record: &Restore, ui: &Ui) -> Result<()> {
-        let failed = |error: std::io::Error| Error::failed(format!("cannot read {}", record.from)).caused_by(error);
-        let file = File::open(&record.from).map_err(failed)?;
+    async fn upload(&self, permit: Permit<'_>, from: &str, to: &str, ui: &Ui) -> Result<()> {
+        let failed = |error: std::io::Error| Error::failed(format!("cannot read {from}")).caused_by(error);
+        let file = File::open(from).map_err(failed)?;
         let (size, mut progress) = (file.metadata().map_err(failed)?.len(), Progress::new(ui, "uploaded"));
         for offset in (0..size).step_by(PART as usize) {
             let mut part: Vec<u8> = Vec::new();
             (&file).take(PART).read_to_end(&mut part).map_err(failed)?;
-            self.call(permit, &["upload", self.node.local.data(), &offset.to_string()], &part)
-                .await?;
+            self.call(permit, &["upload", to, &offset.to_string()], &part).await?;
             progress.show(offset + part.len() as u64, size);
         }
         Ok(())

@@ -1,10 +1,11 @@
 //! The loop of an operation.
 
-use std::{collections::BTreeSet, path::Path, time::Instant};
+use std::{collections::BTreeSet, time::Instant};
 
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
+    endpoint::Clients,
     maintenance::{Lock, Maintenance, Permit, Question},
     ui::{Ui, escape},
 };
@@ -12,37 +13,51 @@ use upkeep_etcd::Id;
 
 use super::{
     lock::{Entries, Store, check_free},
-    node, snapshot, steps,
+    steps,
 };
 use crate::{
     access::{Access, Look},
-    decide::Level,
-    options::Consent,
-    plan::{Action, Cluster, Goal, History, Operation, Plan, Step, Task, plan},
+    options::{Consent, Extras},
+    plan::{Action, Cluster, Goal, History, Operation, Plan, Source, Step, Task, plan},
     render::operation::{self as render, Report},
 };
 
-struct Runner<'a> {
-    access: &'a Access,
-    operation: &'a Operation,
-    run: &'a Maintenance,
+pub(super) struct Runner<'a> {
+    pub access: &'a Access,
+    pub operation: &'a Operation,
+    pub run: &'a Maintenance,
     /// Nothing if the caller has shown a preview and asked.
-    consent: Option<&'a Consent>,
-    ui: &'a Ui,
-    look: Look,
-    plan: Plan,
-    history: History,
-    confirmed: Vec<Step>,
+    pub consent: Option<&'a Consent>,
+    pub ui: &'a Ui,
+    pub look: Look,
+    pub plan: Plan,
+    pub history: History,
+    pub confirmed: Vec<Step>,
     /// The members that have worked since the last step.
-    working: BTreeSet<Id>,
-    report: Report,
+    pub working: BTreeSet<Id>,
+    pub report: Report,
+    pub extras: Extras,
+    pub clients: Clients,
+    /// What steps have left to the user.
+    pub left: Vec<String>,
 }
 
 /// Shows the preview, asks, runs the steps, and verifies the result. Result lines go to the stdout of `ui`.
 pub async fn operate(access: &Access, operation: &Operation, consent: &Consent, ui: &Ui) -> Report {
+    operate_with(access, operation, Extras::default(), consent, ui).await
+}
+
+pub async fn operate_with(
+    access: &Access,
+    operation: &Operation,
+    extras: Extras,
+    consent: &Consent,
+    ui: &Ui,
+) -> Report {
     let mut run = Maintenance::new(ui, consent.dry_run);
     (run.step_timeout, run.failure) = ((consent.wait, "--wait"), Exit::Failed);
     let mut runner = Runner::new(access, operation, &run, Some(consent), ui).await;
+    runner.extras = extras;
     let result = run.run(runner.run()).await;
     runner.into_report(result)
 }
@@ -79,6 +94,9 @@ impl<'a> Runner<'a> {
             confirmed: Vec::new(),
             working: BTreeSet::new(),
             report: Report::default(),
+            extras: Extras::default(),
+            clients: Clients::default(),
+            left: Vec::new(),
         }
     }
 
@@ -86,48 +104,54 @@ impl<'a> Runner<'a> {
         self.consent.map_or(DryRun::None, |consent| consent.dry_run)
     }
 
-    fn cluster(&self) -> Cluster {
-        Cluster::of(&self.look.facts, &self.look.diagnosis)
+    pub fn cluster(&self) -> Cluster {
+        Cluster {
+            clients: self.clients.clone(),
+            ..Cluster::of(&self.look.facts, &self.look.diagnosis)
+        }
     }
 
     async fn run(&mut self) -> Result<()> {
         self.run.listen().await;
+        if self.operation.is_recovery() {
+            self.look.ask_control_plane().await;
+        }
+        if matches!(self.operation, Operation::Remove(_) | Operation::Replace(..))
+            && self.consent.is_some()
+            && self.look.facts.is_stacked()
+        {
+            self.clients = Clients::read(
+                self.access.connection(),
+                &Vec::from_iter(self.look.hosts.values().cloned()),
+            )
+            .await;
+        }
         let cluster = self.cluster();
         // This also shows whether the user may change etcd.
         let notes = match self.look.voter(None).filter(|_| cluster.has_list) {
             Some(link) => Store::Etcd(link).list().await?,
             None => Vec::new(),
         };
-        let snapshot = match self.operation {
-            Operation::Restore { from, .. }
-                if cluster.find(from).is_err() && (Path::new(from).is_file() || from.contains('/')) =>
-            {
-                Some(snapshot::verify(Path::new(from), self.ui)?)
-            }
-            _ => None,
+        let source: Source = self.source(&cluster).await?;
+        let size = match &source {
+            Source::Snapshot(snapshot) => Some(snapshot.size),
+            Source::Survivor | Source::Database(_) => None,
         };
-        let size = snapshot.as_ref().map(|snapshot| snapshot.size);
-        let goal = Goal::of(self.operation, &cluster, &notes, snapshot)?;
+        let mut goal = if self.extras.renew_certs {
+            Goal::Renew
+        } else {
+            Goal::of(self.operation, &cluster, &notes, source)?
+        };
         let planned: Result<Plan> = plan(&goal, &cluster, &self.history);
         // The other run can be the reason for a refusal.
         if self.dry_run() == DryRun::None && !planned.as_ref().is_ok_and(|plan| plan.steps.is_empty()) {
             check_free(&notes, self.run)?;
         }
         self.plan = planned?;
-        if let Some(step) = self
-            .plan
-            .steps
-            .iter()
-            .find(|step| matches!(step.action, Action::OnNode(Task::Restore(_))))
-        {
-            node::Target::of(&self.look, &cluster, &step.member, self.run.step_timeout.0)?
-                .check_restore(size)
-                .await?;
-        }
+        self.choose_tool(&mut goal, &cluster, size).await?;
         let Some(permit) = self.run.begin(self.preview()).await? else {
-            for step in self.plan.steps.iter().filter(|step| step.is_change()) {
-                self.ui
-                    .data(&format!("{}{}", render::result(step), self.dry_run().suffix()));
+            for line in self.plan.steps.iter().flat_map(render::results) {
+                self.ui.data(&format!("{line}{}", self.dry_run().suffix()));
             }
             return if self.confirmed.is_empty() {
                 self.verify().await
@@ -154,7 +178,7 @@ impl<'a> Runner<'a> {
     }
 
     async fn drive(&mut self, permit: Permit<'_>, goal: &Goal) -> Result<()> {
-        let (began, mut wait) = (Instant::now(), permit.waiting());
+        let (mut began, mut wait) = (Instant::now(), permit.waiting());
         let mut announced: Option<Step> = None;
         loop {
             self.history.elapsed = began.elapsed();
@@ -172,7 +196,10 @@ impl<'a> Runner<'a> {
                 }
                 wait.pause(&format!("until {} {until}", step.member), "")
                     .await
-                    .inspect_err(|_| self.show_findings())?;
+                    .map_err(|error| {
+                        self.show_findings();
+                        self.with_broken_links(error)
+                    })?;
             } else if let Some(question) = self.preview() {
                 // The answer can take long, so another look follows.
                 wait = permit.waiting();
@@ -181,12 +208,18 @@ impl<'a> Runner<'a> {
                 wait.retry("etcd", error).await?;
             } else {
                 wait = permit.waiting();
+                if !matches!(step.action, Action::TestWrite | Action::OnNode(Task::Finish)) {
+                    began = Instant::now();
+                }
             }
         }
     }
 
     async fn next_step(&mut self, goal: &Goal) -> Result<Option<Step>> {
         self.look = self.access.look().await;
+        if self.operation.is_recovery() {
+            self.look.ask_control_plane().await;
+        }
         self.note_working();
         self.plan = plan(goal, &self.cluster(), &self.history)?;
         match self.plan.steps.iter().find(|step| step.exceeds(&self.confirmed)) {
@@ -198,18 +231,6 @@ impl<'a> Runner<'a> {
             .hint("before you continue, see the new risk with --dry-run=client")),
             None => Ok(self.plan.steps.first().cloned()),
         }
-    }
-
-    /// Returns whether one is missing now.
-    fn note_working(&mut self) -> bool {
-        let now: BTreeSet<Id> = self
-            .cluster()
-            .voters()
-            .filter(|peer| peer.works())
-            .map(|peer| peer.id())
-            .collect();
-        self.working.extend(&now);
-        self.working != now
     }
 
     /// The inner error can pass; the outer one ends the run.
@@ -226,6 +247,10 @@ impl<'a> Runner<'a> {
         }
         let live = self.ui.live();
         live.set(&escape(&render::planned(step)));
+        if step.action == Action::OnNode(Task::RestartWatchers) {
+            let left = self.restart_kubelets(permit, &step.member).await?;
+            self.left.extend(left);
+        }
         let result = steps::run(permit, step, &self.look, &self.cluster(), self.ui).await;
         drop(live);
         if result.is_err() && steps::is_repeated(step) {
@@ -244,7 +269,7 @@ impl<'a> Runner<'a> {
         if step.action != Action::TestWrite {
             self.working.clear();
         }
-        self.ui.data(&render::result(step));
+        render::results(step).iter().for_each(|line| self.ui.data(line));
         self.history.steps.push(self.plan.steps.remove(0));
         Ok(Ok(()))
     }
@@ -267,59 +292,6 @@ impl<'a> Runner<'a> {
         let consent: &Consent = self.consent?;
         render::preview(self.ui, &self.look.diagnosis, &self.plan);
         Some(question(consent, self.operation.name(), name))
-    }
-
-    /// A member that has just worked gets the time of a step for its answer.
-    async fn compare_data(&mut self) {
-        let mut wait = self.run.waiting();
-        self.note_working();
-        loop {
-            (self.look.facts, self.look.diagnosis) = self.access.diagnose().await;
-            if !self.note_working()
-                || wait
-                    .pause("for all members to answer", &self.look.diagnosis.summary())
-                    .await
-                    .is_err()
-            {
-                return;
-            }
-        }
-    }
-
-    async fn verify(&mut self) -> Result<()> {
-        if self.operation.compares_data() {
-            self.compare_data().await;
-        }
-        let diagnosis = &self.look.diagnosis;
-        let has_failed = self.operation.leaves_problems(diagnosis, &self.cluster());
-        self.plan
-            .notes
-            .extend(self.operation.unchecked(&self.look.facts, diagnosis));
-        if !self.run.has_begun() && !has_failed {
-            self.ui.status("nothing to do");
-        }
-        self.ui.data(&render::verdict(diagnosis));
-        if self.operation.is_recovery() || has_failed {
-            self.show_findings();
-        }
-        self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));
-        match has_failed {
-            true => Err(
-                Error::new(Exit::Incomplete, "etcd has problems that this command does not repair")
-                    .hint("follow the hints above"),
-            ),
-            false => Ok(()),
-        }
-    }
-
-    fn show_findings(&self) {
-        let findings = self
-            .look
-            .diagnosis
-            .findings
-            .iter()
-            .filter(|finding| finding.level > Level::Info);
-        findings.for_each(|finding| self.ui.paragraph(&self.ui.styles().finding(finding, 8)));
     }
 
     fn into_report(self, result: Result<()>) -> Report {

@@ -1,19 +1,23 @@
 //! The commands and flags of operations.
 
-use std::time::Duration;
+use std::{io::Read as _, time::Duration};
 
 use upkeep::{Error, Result, args::DryRun};
 
 use super::{Wanted, second};
 use crate::{
     decide::own_command,
-    options::Consent,
+    options::{Consent, Extras},
     plan::{NewMember, Operation},
 };
 
 /// The arguments of each command, and its own flags.
 pub const COMMANDS: [(&str, &str, &[&str]); 10] = [
-    ("recover", "[--from=MEMBER|FILE]", &["--from", "--powered-off"]),
+    (
+        "recover",
+        "[--from=MEMBER|FILE]",
+        &["--from", "--powered-off", "--etcdutl", "--renew-certs"],
+    ),
     ("move-leader", "[MEMBER]", &[]),
     ("remove", "MEMBER", &[]),
     ("add", "NAME [PEER-URL]", &["--peer-urls", "--learner"]),
@@ -52,6 +56,14 @@ pub struct OperationArgs {
     #[arg(long, value_name = "MEMBER", value_delimiter = ',', requires = "from")]
     powered_off: Vec<String>,
 
+    /// With recover --from: restore with this etcdutl (3.5.10 or later, built for the nodes)
+    #[arg(long, value_name = "FILE", requires = "from", value_parser = program, value_hint = clap::ValueHint::FilePath)]
+    etcdutl: Option<String>,
+
+    /// With recover: issue all certificates of kubeadm again, and restart one node's control plane at a time
+    #[arg(long, conflicts_with = "from")]
+    renew_certs: bool,
+
     /// With add: do not wait for the new member, and do not promote it
     #[arg(long)]
     learner: bool,
@@ -61,7 +73,24 @@ pub struct OperationArgs {
     peer_urls: Option<String>,
 }
 
+fn program(path: &str) -> std::result::Result<String, String> {
+    let mut magic = [0; 4];
+    std::fs::File::open(path)
+        .and_then(|mut file| file.read_exact(&mut magic))
+        .map_err(|error| upkeep::input::reason(&error))?;
+    (magic == *b"\x7fELF")
+        .then(|| path.to_owned())
+        .ok_or_else(|| "it is no program for Linux: unpack the release of etcd, and name its etcdutl".to_owned())
+}
+
 impl OperationArgs {
+    pub fn extras(&self) -> Extras {
+        Extras {
+            renew_certs: self.renew_certs,
+            etcdutl: self.etcdutl.clone(),
+        }
+    }
+
     pub fn consent(&self) -> Consent {
         Consent {
             dry_run: DryRun::of(self.dry_run),
@@ -82,6 +111,8 @@ impl OperationArgs {
             ("--from", self.from.is_some()),
             ("--powered-off", !self.powered_off.is_empty()),
             ("--learner", self.learner),
+            ("--etcdutl", self.etcdutl.is_some()),
+            ("--renew-certs", self.renew_certs),
             ("--peer-urls", self.peer_urls.is_some()),
         ];
         if let Some((flag, _)) = given

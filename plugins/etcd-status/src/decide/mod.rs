@@ -1,6 +1,7 @@
 //! What the facts mean. Pure.
 
 pub mod advice;
+pub mod chain;
 mod changes;
 mod checks;
 mod clusters;
@@ -11,7 +12,7 @@ use upkeep::finding;
 pub mod hosts;
 mod names;
 mod platform;
-mod pod;
+
 mod rows;
 mod verdict;
 
@@ -21,8 +22,7 @@ pub use self::{
     checks::ROLE,
     finding::{Finding, Level},
     forged::remove_forged,
-    next::own_command,
-    pod::etcdctl,
+    next::{own_command, rejoin_command, ssh_command},
     rows::{Alarms, OtherEndpoint, Row, State, host, is_disputed, is_loopback, is_plain, reveal_alarms},
     unchecked::Unchecked,
     verdict::Verdict,

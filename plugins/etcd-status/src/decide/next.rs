@@ -30,6 +30,31 @@ pub fn own_command(words: &[&str]) -> String {
     )
 }
 
+/// The same as root on the nodes.
+pub fn ssh_command(words: &[&str]) -> String {
+    by_ssh("kubectl etcd-status", words)
+}
+
+/// Resets a control plane node, and joins it again.
+pub fn rejoin_command(node: &str) -> String {
+    by_ssh(
+        "kubectl evacuate",
+        &[&format!("node/{node}"), "--rejoin", "--control-plane"],
+    )
+}
+
+fn by_ssh(program: &str, words: &[&str]) -> String {
+    let flags = given_flags(&["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"]);
+    command(
+        program,
+        words
+            .iter()
+            .copied()
+            .chain(["--sudo"])
+            .chain(flags.iter().map(String::as_str)),
+    )
+}
+
 impl Diagnosis {
     /// The command that helps against the worst findings, if there is one.
     pub fn next(&self, facts: &Facts) -> Option<String> {
@@ -40,7 +65,7 @@ impl Diagnosis {
             Verdict::Split => return None,
             _ if has_alarm(Alarm::Corrupt) || has(&["H1"]) => return None,
             Verdict::Lost | Verdict::ReadOnly => "recover",
-            _ if can_repair_nodes && has(&["M12", "C1", "C3", "C4"]) => "recover",
+            _ if can_repair_nodes && has(&["M12", "L1", "C1", "C3", "C4"]) => "recover",
             _ if has(&["M1"]) && Owner::of(facts, &self.rows).is_none() => "recover",
             _ if has(&["D3"]) => "usage",
             Verdict::Ok if has(&["D1", "D2", "D4"]) => "defrag",

@@ -94,6 +94,20 @@ impl Layout {
 }
 
 impl Facts {
+    /// Whether kubeadm runs a member on each control plane node. Only then does a join give a node one.
+    pub(crate) fn is_stacked(&self) -> bool {
+        self.layout() == Layout::Kubeadm
+            && self
+                .kubernetes
+                .as_ref()
+                .is_none_or(|kubernetes| !kubernetes.pods.is_empty() || kubernetes.etcd_servers.is_empty())
+            && !self
+                .machines
+                .iter()
+                .flat_map(|machine| &machine.local)
+                .any(|local| local.uses_other_etcd())
+    }
+
     /// How etcd was installed.
     pub fn layout(&self) -> Layout {
         let mut signs: Vec<Layout> = vec![self.credentials.layout];

@@ -1,10 +1,14 @@
 //! What control plane nodes returned by SSH. Private keys are not part of it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{ssh::HostError, tls::Shown};
 
-use super::{Layout, Pod, Restore};
+use super::{
+    Layout, Pod, Restore,
+    control_plane::{API_SERVER, ControlPlane},
+    flag,
+};
 
 /// How many nodes SSH connects to, besides those of `--ssh-host`.
 pub const MAX_NODES: usize = 16;
@@ -56,6 +60,9 @@ pub struct Local {
     pub clock: Option<(i64, i64)>,
     /// A restore that has not finished.
     pub restore: Option<Restore>,
+    /// The installer whose service or folders it has, other than kubeadm.
+    pub(crate) installer: Layout,
+    pub(crate) control_plane: ControlPlane,
 }
 
 /// A static pod manifest of etcd.
@@ -63,12 +70,22 @@ pub struct Local {
 pub struct Manifest {
     /// `/etc/kubernetes/manifests/etcd.yaml`.
     pub path: String,
-    /// When it was changed, in seconds since 1970.
+    /// When it was changed or moved, in seconds since 1970.
     pub modified: i64,
     /// The program and its flags.
     pub command: Vec<String>,
     /// The data directory has another path on the node than in the container.
     pub has_mapped_data: bool,
+    /// That path.
+    pub(crate) data: Option<String>,
+    pub(crate) image: String,
+}
+
+/// The part of its data with which etcd does not start.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Damage {
+    Log,
+    Database,
 }
 
 /// A folder, and the file system below it.
@@ -97,6 +114,11 @@ impl Manifest {
         self.path.rsplit_once('/').map_or("", |(folder, _)| folder)
     }
 
+    /// What differs between copies.
+    pub(crate) fn settings(&self) -> BTreeSet<&String> {
+        self.command.iter().chain(&self.data).chain([&self.image]).collect()
+    }
+
     /// The order in [`Local::manifests`].
     pub fn rank(&self) -> (bool, bool, bool, i64) {
         (
@@ -118,7 +140,7 @@ impl Local {
     pub fn fatal_line(&self) -> Option<&String> {
         self.log
             .iter()
-            .rfind(|line| line.contains("\"level\":\"fatal\"") || line.starts_with("panic: "))
+            .rfind(|line| line.contains("\"level\":\"fatal\"") || line.starts_with("panic: ") || line.contains(" C | "))
     }
 
     /// A stack trace can be longer than the part of the log that was read.
@@ -128,10 +150,49 @@ impl Local {
 
     /// The installer whose files the node has.
     pub fn layout(&self) -> Layout {
-        let has_files =
-            !self.manifests.is_empty() || (!self.is_running && self.folders.contains_key("/etc/kubernetes/pki"));
-        let by_files = if has_files { Layout::Kubeadm } else { Layout::Unknown };
+        let by_files = if self.manifest().is_none() && self.installer != Layout::Unknown {
+            self.installer
+        } else if !self.manifests.is_empty()
+            || (!self.is_running && !self.uses_other_etcd() && self.certificate("pki/etcd/peer.crt").is_some())
+        {
+            Layout::Kubeadm
+        } else if self.uses_other_etcd() {
+            Layout::External
+        } else {
+            Layout::Unknown
+        };
         self.pod.as_ref().map_or(by_files, |pod| pod.layout.min(by_files))
+    }
+
+    /// Whether its API server names an etcd that is no static pod of this node.
+    pub(crate) fn uses_other_etcd(&self) -> bool {
+        self.manifests.is_empty()
+            && self
+                .control_plane
+                .flag(API_SERVER, "etcd-servers")
+                .is_some_and(|urls| !["https://127.0.0.1:2379", "https://[::1]:2379"].contains(&urls))
+    }
+
+    /// By the error with which etcd has ended. A full disk or a wrong flag leaves the data sound.
+    pub(crate) fn damage(&self) -> Option<Damage> {
+        let line: &str = self
+            .fatal_line()
+            .map_or("", |line| line.split("\"stacktrace\"").next().unwrap_or_default());
+        let has = |words: &[&str]| words.iter().any(|word| line.contains(word));
+        if has(&[
+            "no space left",
+            "permission denied",
+            "read-only file system",
+            "already locked",
+        ]) {
+            None
+        } else if has(&["WAL", "wal: ", "walpb: "]) {
+            Some(Damage::Log)
+        } else {
+            (has(&["database", "backend", "snapshot", "page", "out of range"])
+                || (self.has_crashed() && self.log.iter().any(|line| line.starts_with("go.etcd.io/bbolt"))))
+            .then_some(Damage::Database)
+        }
     }
 
     /// Further manifests of the same member that the kubelet reads.
@@ -157,8 +218,18 @@ impl Local {
         self.pod.as_ref()?.flag(name)
     }
 
-    /// The data directory.
+    /// The data directory on the node.
     pub fn data(&self) -> &str {
+        let own = self
+            .manifests
+            .first()
+            .filter(|manifest| flag(&manifest.command, "data-dir") == self.flag("data-dir"));
+        own.and_then(|manifest| manifest.data.as_deref())
+            .unwrap_or(self.data_flag())
+    }
+
+    /// The same in the container.
+    pub(crate) fn data_flag(&self) -> &str {
         self.flag("data-dir").unwrap_or(DATA).trim_end_matches('/')
     }
 

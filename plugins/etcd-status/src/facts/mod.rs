@@ -1,5 +1,6 @@
 //! What members, nodes and the API server returned, as plain data: one sample for each endpoint that was queried.
 
+pub mod control_plane;
 mod credentials;
 mod hashes;
 mod hosts;
@@ -22,7 +23,7 @@ pub use self::{
     kubernetes::{ETCD_ROLE, Kubernetes, Listed, Node, Pod, flag},
     last_look::LastLook,
     layout::{INSTALLERS, Layout, STATIC_PODS},
-    machines::{Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
+    machines::{Damage, Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
     restore::{RESTORE, Restore},
     sample::{PROXY, Response, Sample, Via},
     usage::{Resource, Usage},
@@ -70,6 +71,18 @@ impl Facts {
         let mut metrics = self.samples.iter().filter_map(Sample::metrics);
         self.samples.iter().all(|sample| sample.local_list().is_none())
             && metrics.any(|metrics| metrics.version.is_some_and(|version| version.minor() < (3, 6)))
+    }
+
+    /// Says so if the last checksums are equal.
+    pub(crate) fn agreement(&self, members: usize) -> Option<String> {
+        let round = self
+            .hash_rounds
+            .last()
+            .filter(|round| round.is_equal() && round.hashes.len() > 1)?;
+        Some(format!(
+            "The hashes agree: {} of {members} members were compared, and have the same data",
+            round.hashes.len()
+        ))
     }
 
     /// The zone of a pod's node.

@@ -1,87 +1,110 @@
-//! Certificates of kubeadm that have expired, or belong to another node.
+//! Certificates of kubeadm that have expired, or belong to another node. No CA is ever replaced.
 
 use std::collections::BTreeSet;
 
-use super::{Node, Planner, Task};
-use crate::decide::{host, is_plain};
-
-const PKI: &str = "/etc/kubernetes/pki";
-
-/// The name in kubeadm, the path, and the flags of etcd with its file and its URLs.
-type Kind = (&'static str, &'static str, Option<(&'static str, &'static str)>);
-
-const KINDS: [Kind; 4] = [
-    (
-        "etcd-peer",
-        "etcd/peer",
-        Some(("peer-cert-file", "initial-advertise-peer-urls")),
-    ),
-    (
-        "etcd-server",
-        "etcd/server",
-        Some(("cert-file", "advertise-client-urls")),
-    ),
-    ("etcd-healthcheck-client", "etcd/healthcheck-client", None),
-    ("apiserver-etcd-client", "apiserver-etcd-client", None),
-];
+use super::{Issued, Node, Planner, Task};
+use crate::{
+    decide::{host, is_plain},
+    facts::control_plane::{API_SERVER, KUBELET, LEAVES, Leaf},
+};
 
 impl Planner<'_> {
-    pub fn issue_certificates(&mut self, node: &Node) {
-        let now = self.cluster.now.as_second();
-        let tasks: Vec<Task> = KINDS.iter().filter_map(|kind| task(node, kind, now)).collect();
-        if tasks.is_empty() {
-            return;
-        }
-        let ca = node
-            .local
-            .certificates
-            .get(&format!("{PKI}/etcd/ca.crt"))
-            .and_then(|all| all.first());
-        if !node.has_file(&format!("{PKI}/etcd"), "ca.key") || ca.is_none_or(|ca| ca.not_after < now) {
-            self.plan.notes.push(format!(
-                "cannot issue certificates on node {}: it needs a valid ca.crt and ca.key in {PKI}/etcd",
-                node.name
-            ));
-            return;
-        }
-        if tasks
+    /// With `renews`, also those that are still valid.
+    pub fn issue_certificates(&mut self, node: &Node, renews: bool) {
+        let mut due: Vec<Issued> = LEAVES
             .iter()
-            .any(|task| matches!(task, Task::Issue { why, .. } if why == EXPIRED))
-        {
-            self.plan.warnings.push(format!(
-                "other certificates on node {} may have expired too: 'kubeadm certs check-expiration' shows them",
+            .filter(|leaf| !self.has_issued(node, leaf.name))
+            .filter_map(|leaf| self.due(node, leaf, renews))
+            .collect();
+        for ca in BTreeSet::from_iter(due.iter().map(|one| one.leaf.ca)) {
+            let key: String = format!("/etc/kubernetes/{}.key", ca.trim_end_matches(".crt"));
+            let why: &str = match (node.local.certificate(ca), key.rsplit_once('/')) {
+                (None, _) => "is missing",
+                (Some(ca), _) if ca.not_after < self.cluster.now.as_second() => "has expired",
+                (_, Some((folder, name))) if node.has_file(folder, name) => continue,
+                _ => "is external: the node lacks its key",
+            };
+            let names: Vec<&str> = due
+                .extract_if(.., |one| one.leaf.ca == ca)
+                .map(|one| one.leaf.name)
+                .collect();
+            self.plan.left.push(format!(
+                "cannot issue {} on node {}: the CA /etc/kubernetes/{ca} {why}",
+                names.join(", "),
                 node.name
             ));
         }
-        for task in tasks {
-            self.on(node, task);
+        if !due.is_empty() {
+            self.on(node, Task::Issue(due));
         }
     }
-}
 
-const EXPIRED: &str = "it has expired";
-
-fn task(node: &Node, (name, stem, flags): &Kind, now: i64) -> Option<Task> {
-    let path = format!("{PKI}/{stem}.crt");
-    let certificate = node.local.certificates.get(&path)?.first()?;
-    let mut hosts: BTreeSet<String> = BTreeSet::new();
-    if let Some((file, urls)) = flags {
-        node.flag(file).filter(|file| *file == path)?;
-        hosts.extend(node.flag(urls)?.split(',').filter_map(host));
+    fn has_issued(&self, node: &Node, name: &str) -> bool {
+        self.tasks(node)
+            .iter()
+            .any(|task| matches!(task, Task::Issue(all) if all.iter().any(|one| one.leaf.name == name)))
     }
-    let why = match hosts.iter().find(|host| !certificate.is_for(host)) {
-        Some(host) => format!("it is not valid for {host}"),
-        None if certificate.not_after < now => {
-            hosts.extend(certificate.names.iter().cloned());
-            EXPIRED.to_owned()
-        }
-        None => return None,
-    };
-    hosts.retain(|host| is_plain(host.trim_start_matches("*.")));
-    Some(Task::Issue {
-        name,
-        stem,
-        why,
-        hosts: hosts.into_iter().collect(),
-    })
+
+    /// Why its kubelet would not return from a restart.
+    pub fn kubelet_obstacle(&self, node: &Node) -> Option<&'static str> {
+        let has_expired: bool = node.local.has_expired_kubelet() && !self.has_issued(node, KUBELET);
+        let has_swap: bool = node.local.control_plane.swap == Some(false);
+        has_expired
+            .then_some("its client certificate has expired")
+            .or(has_swap.then_some("swap is on, and its content does not fit into memory"))
+    }
+
+    fn due(&self, node: &Node, leaf: &'static Leaf, renews: bool) -> Option<Issued> {
+        let (certificate, plane) = (node.local.certificate(leaf.file)?, &node.local.control_plane);
+        let hosts_of = |flag: &str| {
+            node.flag(flag)
+                .unwrap_or_default()
+                .split(',')
+                .filter_map(host)
+                .collect()
+        };
+        let (file, mut hosts): (Option<&str>, BTreeSet<String>) = match leaf.name {
+            "etcd-peer" => (
+                Some(node.flag("peer-cert-file")?),
+                hosts_of("initial-advertise-peer-urls"),
+            ),
+            "etcd-server" => (Some(node.flag("cert-file")?), hosts_of("advertise-client-urls")),
+            "apiserver" => (
+                plane.flag(API_SERVER, "tls-cert-file"),
+                plane
+                    .flag(API_SERVER, "advertise-address")
+                    .map(str::to_owned)
+                    .into_iter()
+                    .collect(),
+            ),
+            _ => (None, BTreeSet::new()),
+        };
+        let missing: Option<String> = hosts.iter().find(|host| !certificate.is_for(host)).cloned();
+        let why: String = match &missing {
+            _ if file.is_some_and(|file| file.strip_prefix("/etc/kubernetes/") != Some(leaf.file)) => return None,
+            Some(host) => format!("not valid for {host}"),
+            None if certificate.not_after < self.cluster.now.as_second() => "expired".to_owned(),
+            None if renews && (leaf.name != KUBELET || self.kubelet_obstacle(node).is_none()) => {
+                "--renew-certs".to_owned()
+            }
+            None => return None,
+        };
+        // A copy loses the names of its origin, unless that is the endpoint of the cluster.
+        let is_foreign = |name: &String| {
+            missing.is_some()
+                && host(&plane.endpoint).as_ref() != Some(name)
+                && self
+                    .cluster
+                    .addresses
+                    .iter()
+                    .any(|(other, address)| *other != node.name && (other == name || address == name))
+        };
+        hosts.extend(certificate.names.iter().filter(|name| !is_foreign(name)).cloned());
+        hosts.retain(|host| is_plain(host.trim_start_matches("*.")));
+        Some(Issued {
+            leaf,
+            why,
+            hosts: hosts.into_iter().collect(),
+        })
+    }
 }

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use upkeep::{Error, Result, ssh::HostError};
+use upkeep::{Error, Result, endpoint::Clients, ssh::HostError};
 use upkeep_etcd::{Id, Member, Version, metrics::Alarm, quorum::Margin};
 
 use super::refusal;
 use crate::{
     advisories,
     decide::{Diagnosis, Row, State, Verdict, advice::Owner, host, own_command},
-    facts::{Facts, Layout, Local, MANIFESTS, Manifest, STATIC_PODS, flag},
+    facts::{Facts, Layout, Local, MANIFESTS, Manifest, flag},
 };
 
 /// The largest lag of a member that is in sync, in raft entries. etcd itself accepts a tenth of the whole log.
@@ -32,6 +32,11 @@ pub struct Cluster {
     /// Whether the members come from a member list. Metrics can contain removed ones.
     pub has_list: bool,
     pub is_lost: bool,
+    pub is_stacked: bool,
+    /// Of the API server. Only read for the removal of a member.
+    pub clients: Clients,
+    /// Why members do not run, and the next step.
+    pub causes: Vec<(String, String)>,
     pub is_disputed: bool,
     /// Why members could not be queried, and the next step.
     pub access: Vec<(String, String)>,
@@ -119,6 +124,14 @@ impl Cluster {
             layout: facts.layout(),
             owner: Owner::of(facts, &diagnosis.rows),
             has_list: facts.samples.iter().any(|sample| sample.local_list().is_some()),
+            is_stacked: facts.is_stacked(),
+            clients: Clients::default(),
+            causes: diagnosis
+                .findings
+                .iter()
+                .filter(|finding| ["L1", "M12", "C5"].contains(&finding.id))
+                .map(|finding| (finding.evidence.clone(), finding.hint.clone().unwrap_or_default()))
+                .collect(),
             is_lost: diagnosis.verdict == Verdict::Lost,
             is_disputed: diagnosis.is_disputed(),
             access: access
@@ -158,6 +171,10 @@ impl Cluster {
         self.nodes
             .iter()
             .filter(|node| self.layout == Layout::Kubeadm && node.manifest().is_some())
+    }
+
+    pub fn control_plane(&self) -> impl Iterator<Item = &Node> {
+        self.nodes.iter().filter(|node| node.local.is_control_plane())
     }
 
     /// `cp2, cp3`.
@@ -314,38 +331,18 @@ impl Node {
             .is_some_and(|folder| folder.entries.contains_key(name))
     }
 
-    /// The manifests of other static pods that were moved aside with that of etcd.
-    pub fn moved_with_it(&self) -> Vec<String> {
-        let others = &STATIC_PODS[1..];
-        let Some(folder) = self.manifest().map(Manifest::folder) else {
-            return Vec::new();
-        };
-        // A backup beside a folder in use can have pods that were removed on purpose.
-        let is_whole = folder.starts_with(MANIFESTS) && !others.iter().any(|name| self.has_file(MANIFESTS, name));
-        let is_pod =
-            |name: &str| others.contains(&name) || (is_whole && name.ends_with(".yaml") && !name.starts_with("etcd"));
-        let names = self
-            .local
-            .folders
-            .get(folder)
-            .into_iter()
-            .flat_map(|folder| folder.entries.keys());
-        names
-            .filter(|name| is_pod(name) && !self.has_file(MANIFESTS, name))
-            .map(|name| format!("{folder}/{name}"))
-            .collect()
-    }
-
     /// Whether the data of its member can be exchanged.
     pub fn check_usual(&self) -> Result<()> {
         let why = if self.local.duplicates().next().is_some() {
             "it has a second manifest of etcd"
         } else if self.flag("wal-dir").is_some() {
             "its write-ahead log is in another folder (--wal-dir)"
-        } else if self.flag("data-dir").map(|data| data.trim_end_matches('/')) != Some(self.local.data()) {
+        } else if self.flag("data-dir").map(|data| data.trim_end_matches('/')) != Some(self.local.data_flag()) {
             "its process has another --data-dir than its manifest"
-        } else if self.manifest().is_some_and(|manifest| manifest.has_mapped_data) {
-            "its manifest mounts another folder of the node at --data-dir"
+        } else if self.manifest().is_some_and(|manifest| {
+            manifest.has_mapped_data && (manifest.data.is_none() || (self.local.is_running && !self.local.has_data()))
+        }) {
+            "its manifest mounts another folder at --data-dir than one with its data"
         } else {
             return Ok(());
         };

@@ -4,7 +4,7 @@ use upkeep::{
     Error, Result,
     args::{NODE, without_kind},
 };
-use upkeep_etcd::{Id, snapshot::Contents};
+use upkeep_etcd::{Id, Member, snapshot::Contents};
 
 use super::{Cluster, cluster::Peer, restore::Restoring};
 use crate::{
@@ -66,6 +66,17 @@ pub struct Snapshot {
 pub struct Joiner {
     pub name: String,
     pub url: String,
+    /// `kubeadm join` adds it. Many releases fail if the member exists, or if another program promotes it.
+    pub by_kubeadm: bool,
+}
+
+/// What `--from` names.
+#[derive(Debug, Clone)]
+pub enum Source {
+    Survivor,
+    Snapshot(Snapshot),
+    /// The database of a member that does not run, with all members that it names.
+    Database(Vec<Member>),
 }
 
 #[derive(Debug, Clone)]
@@ -89,6 +100,8 @@ pub enum Goal {
     },
     Defrag(Option<Id>),
     Recover,
+    /// The same with new certificates.
+    Renew,
     Restore(Box<Restoring>),
 }
 
@@ -119,7 +132,7 @@ impl Operation {
 
 impl Goal {
     /// `notes` are those of earlier runs.
-    pub fn of(operation: &Operation, cluster: &Cluster, notes: &[String], snapshot: Option<Snapshot>) -> Result<Self> {
+    pub fn of(operation: &Operation, cluster: &Cluster, notes: &[String], source: Source) -> Result<Self> {
         if let Some((name, owner)) = operation.member().zip(cluster.owner.as_ref()) {
             let node = cluster.find(name).ok().and_then(|peer| peer.node.as_deref());
             let node = node.or(Some(name).filter(|name| cluster.addresses.contains_key(*name)));
@@ -142,7 +155,10 @@ impl Goal {
                 learner: false,
             },
             Operation::AddLearner(new) => Self::Add {
-                new: cluster.joiner(new, None)?,
+                new: Joiner {
+                    by_kubeadm: false,
+                    ..cluster.joiner(new, None)?
+                },
                 learner: true,
             },
             Operation::Promote(name) => Self::Promote(id(name)?),
@@ -151,7 +167,7 @@ impl Goal {
             Operation::Defrag(only) => Self::Defrag(only.as_ref().map(id).transpose()?),
             Operation::Recover => Self::Recover,
             Operation::Restore { from, powered_off } => {
-                Self::Restore(Box::new(Restoring::of(cluster, from, powered_off, snapshot)?))
+                Self::Restore(Box::new(Restoring::of(cluster, from, powered_off, source)?))
             }
         })
     }
@@ -235,7 +251,16 @@ impl Cluster {
             .or(node.and_then(|node| node.peer_url()))
             .or(known);
         let url = self.peer_url(url.ok_or_else(|| usage(format!("the peer URL of {name} is unknown")))?)?;
+        let is_new = self
+            .nodes
+            .iter()
+            .find(|node| node.name == name)
+            .map_or(known.is_none(), |node| node.manifest().is_none());
         Ok(Joiner {
+            by_kubeadm: is_new
+                && self.is_stacked
+                && self.at(&url).is_none_or(|peer| peer.votes)
+                && self.node_at(&url).is_none(),
             name: self.node_at(&url).map_or(name, |node| node.member()).to_owned(),
             url,
         })

@@ -1,6 +1,6 @@
 //! Changes of the member list. Only members that are known to work count, unlike in the rules of etcd itself.
 
-use upkeep::{Error, Result};
+use upkeep::{Error, Result, endpoint::MOVE_IT};
 use upkeep_etcd::{Id, Member, metrics::Alarm, quorum::Margin};
 
 use super::{
@@ -10,7 +10,7 @@ use super::{
     refusal,
 };
 use crate::{
-    decide::{is_loopback, own_command},
+    decide::{host, is_loopback, own_command},
     facts::Layout,
 };
 
@@ -79,7 +79,22 @@ impl Planner<'_> {
         if peer.is_leader {
             self.move_leader(id, None)?;
         }
-        if peer.votes && peer.works() && self.cluster.layout == Layout::Kubeadm {
+        if peer.votes && peer.works() && self.cluster.is_stacked {
+            let node: &String = peer.node.as_ref().unwrap_or(&peer.name);
+            let own: Vec<String> = peer
+                .member
+                .peer_urls
+                .iter()
+                .filter_map(|url| host(url))
+                .chain(self.cluster.addresses.get(node).cloned())
+                .collect();
+            if let Some(why) = self.cluster.clients.dependence(node, &own) {
+                return Err(
+                    Error::refused(format!("the API server of node {node} needs this member, and {why}"))
+                        .hint(MOVE_IT)
+                        .hint("with --sudo, the nodes resolve its name"),
+                );
+            }
             self.plan.warnings.push(format!(
                 "the API server on the node of {} stops working, because it uses only this member",
                 peer.name
@@ -95,6 +110,14 @@ impl Planner<'_> {
     }
 
     pub fn add(&mut self, new: &Joiner, stays_learner: bool) -> Result<()> {
+        if new.by_kubeadm
+            && self
+                .cluster
+                .at(&new.url)
+                .is_none_or(|peer| !peer.votes || !peer.member.is_started())
+        {
+            return self.await_kubeadm(new);
+        }
         let peer = match self.cluster.at(&new.url).cloned() {
             None => self.add_learner(new)?,
             Some(peer) if peer.member.is_started() && peer.name != new.name && self.history.steps.is_empty() => {
@@ -139,6 +162,30 @@ impl Planner<'_> {
             });
         }
         self.promote(peer.id())
+    }
+
+    /// With the refusals of a learner, but without its step.
+    fn await_kubeadm(&mut self, new: &Joiner) -> Result<()> {
+        self.cluster.members.retain(|peer| !peer.has_url(&new.url));
+        let id: Id = self.add_learner(new)?.id();
+        self.plan.steps.pop();
+        let print = "kubeadm token create --print-join-command --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)";
+        let hints = vec![
+            format!(
+                "on a control plane node, as root: '{print}'; run its output on {}",
+                new.name
+            ),
+            "to start etcd without kubeadm, first run add with --learner".to_owned(),
+        ];
+        self.push(
+            &new.name,
+            Action::Wait {
+                until: "has joined with kubeadm",
+                hints,
+            },
+        );
+        self.change(id, |peer| (peer.votes, peer.life) = (true, Life::Works));
+        Ok(())
     }
 
     fn add_learner(&mut self, new: &Joiner) -> Result<Peer> {
@@ -231,7 +278,7 @@ impl Planner<'_> {
                 flags.join(" ")
             )];
             if self.cluster.layout == Layout::Kubeadm {
-                hints.push("on a new node, kubeadm join --control-plane does that; on a node that still has its manifest, this command does it with --ssh --sudo".to_owned());
+                hints.push("on a node that still has its manifest, this command does it with --ssh --sudo".to_owned());
             }
             return Ok(hints);
         };
@@ -241,6 +288,8 @@ impl Planner<'_> {
             return Ok(Vec::new());
         }
         node.check_usual()?;
+        self.issue_certificates(&node, false);
+        self.check_kubelet(&node)?;
         if let Some(other) = self
             .cluster
             .members

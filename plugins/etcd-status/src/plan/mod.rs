@@ -5,13 +5,16 @@
 
 mod certificates;
 mod cluster;
+mod control_plane;
 mod goal;
+mod manifests;
 mod members;
 mod recover;
 mod restore;
 mod result;
 mod space;
 mod step;
+mod survivors;
 #[cfg(test)]
 mod tests;
 
@@ -21,8 +24,8 @@ use upkeep::{Error, Result};
 
 pub use self::{
     cluster::{Cluster, Node},
-    goal::{Goal, NewMember, Operation, Snapshot},
-    step::{Action, Step, Task},
+    goal::{Goal, NewMember, Operation, Snapshot, Source},
+    step::{Action, Issued, Step, Task},
 };
 use crate::decide::own_command;
 
@@ -33,12 +36,15 @@ pub struct Plan {
     pub warnings: Vec<String>,
     /// For the end: why there was nothing to do, or what the user does next.
     pub notes: Vec<String>,
+    /// What it cannot repair. Then the exit code is 4.
+    pub left: Vec<String>,
 }
 
 /// What this run has done. The state does not show all of it.
 #[derive(Debug, Clone, Default)]
 pub struct History {
     pub steps: Vec<Step>,
+    /// The time since the last repair, or since the beginning.
     pub elapsed: Duration,
 }
 
@@ -63,7 +69,7 @@ pub fn plan(goal: &Goal, cluster: &Cluster, history: &History) -> Result<Plan> {
         history,
         plan: Plan::default(),
     };
-    if !matches!(goal, Goal::Recover | Goal::Restore(_)) {
+    if !matches!(goal, Goal::Recover | Goal::Renew | Goal::Restore(_)) {
         cluster.check_quorum()?;
     }
     match goal {
@@ -74,7 +80,8 @@ pub fn plan(goal: &Goal, cluster: &Cluster, history: &History) -> Result<Plan> {
         Goal::Update(id, url) => planner.update(*id, url)?,
         Goal::Replace { old, new, .. } => planner.replace(*old, new)?,
         Goal::Defrag(only) => planner.defrag(*only)?,
-        Goal::Recover => planner.recover()?,
+        Goal::Recover => planner.recover(false)?,
+        Goal::Renew => planner.recover(true)?,
         Goal::Restore(restoring) => planner.restore(restoring)?,
     }
     Ok(planner.plan)
@@ -102,7 +109,33 @@ impl Planner<'_> {
         );
     }
 
+    /// Those that this run has made or planned on a node.
+    fn tasks(&self, node: &Node) -> Vec<&Task> {
+        let steps = self
+            .history
+            .steps
+            .iter()
+            .chain(&self.plan.steps)
+            .filter(|step| step.member == node.name);
+        steps
+            .filter_map(|step| match &step.action {
+                Action::OnNode(task) => Some(task),
+                _ => None,
+            })
+            .collect()
+    }
+
+    /// If a repair has not helped, the end of the run shows why.
+    fn once(&mut self, node: &Node, task: Task) {
+        if !self.tasks(node).contains(&&task) {
+            self.on(node, task);
+        }
+    }
+
     fn on(&mut self, node: &Node, task: Task) -> &mut Step {
+        if task.starts_kubelet() && node.local.control_plane.swap == Some(true) {
+            self.once(node, Task::SwapOff);
+        }
         self.push(&node.name, Action::OnNode(task))
     }
 }

@@ -1,19 +1,17 @@
 //! `recover`: the repairs that lose no data, the gentlest first.
 
-use std::{cmp::Reverse, time::Duration};
+use std::time::Duration;
 
 use upkeep::{Error, Result};
 use upkeep_etcd::{Id, metrics::Alarm};
 
 use super::{
-    Action, Cluster, Node, Planner, Task,
+    Action, Node, Planner, Task,
     cluster::{Life, Peer},
+    control_plane::PROMPTLY,
     refusal,
 };
-use crate::{
-    decide::{advice, own_command},
-    facts::{Layout, RESTORE},
-};
+use crate::{decide::own_command, facts::RESTORE};
 
 /// A kubelet reads its manifests every 20 s. So a member can be about to start, because of an earlier run.
 const STARTING: Duration = Duration::from_secs(45);
@@ -21,7 +19,8 @@ const STARTING: Duration = Duration::from_secs(45);
 const BACK_OFF: Duration = Duration::from_secs(300);
 
 impl Planner<'_> {
-    pub fn recover(&mut self) -> Result<()> {
+    /// `renews` is `--renew-certs`.
+    pub fn recover(&mut self, renews: bool) -> Result<()> {
         if let Some((node, restore)) = self
             .cluster
             .nodes
@@ -42,7 +41,19 @@ impl Planner<'_> {
                 "the alarm CORRUPT is active: only you can decide which data are right",
             ));
         }
-        self.repair_nodes();
+        if renews
+            && self
+                .cluster
+                .kubeadm_nodes()
+                .chain(self.cluster.control_plane())
+                .next()
+                .is_none()
+        {
+            return Err(
+                Error::refused("--renew-certs needs root on the nodes of a kubeadm cluster").hint("add --sudo"),
+            );
+        }
+        self.repair_nodes(renews);
         if self.cluster.margin().has_quorum() && self.cluster.has_list {
             self.remove_unstarted()?;
             if self.cluster.alarms.contains(&Alarm::NoSpace) {
@@ -50,12 +61,22 @@ impl Planner<'_> {
             }
             self.name_failed();
         } else if self.plan.steps.is_empty() {
-            return Err(if self.cluster.is_lost {
+            // Without an earlier status, nothing shows that a single member is the only one.
+            let is_alone: bool = matches!(&self.cluster.nodes[..], [node] if node.local.is_stopped() && node.local.has_member())
+                && self.cluster.addresses.len() == 1;
+            let error = if self.cluster.is_lost || is_alone {
                 self.cluster.survivors()
             } else {
                 self.cluster.no_access()
-            });
+            };
+            return Err(self
+                .plan
+                .left
+                .iter()
+                .chain(&self.plan.notes)
+                .fold(error, Error::caused_by));
         }
+        self.start_control_plane(false);
         if self
             .history
             .steps
@@ -76,7 +97,18 @@ impl Planner<'_> {
     }
 
     /// All nodes are repaired before the first wait: a member works only with a quorum.
-    fn repair_nodes(&mut self) {
+    fn repair_nodes(&mut self, renews: bool) {
+        // Their etcd is external, or a service.
+        for node in Vec::from_iter(
+            self.cluster
+                .control_plane()
+                .filter(|node| !self.cluster.is_stacked && node.manifest().is_none())
+                .cloned(),
+        ) {
+            self.issue_certificates(&node, renews);
+            self.put_back(&node);
+            self.start_kubelet(&node);
+        }
         let mut starting: Vec<String> = Vec::new();
         for node in self.cluster.kubeadm_nodes().cloned().collect::<Vec<Node>>() {
             let peer = node.peer_url().and_then(|url| self.cluster.at(url));
@@ -86,16 +118,17 @@ impl Planner<'_> {
             if self.cluster.has_list && !peer.as_ref().is_some_and(|peer| peer.member.is_started()) {
                 continue;
             }
-            self.issue_certificates(&node);
-            if peer.as_ref().is_some_and(Peer::works) || (!node.local.is_running && !self.start_again(&node)) {
+            // A kubelet that starts would start such a member.
+            if !self.may_start(&node) {
                 continue;
             }
-            let is_repaired = self
-                .history
-                .steps
-                .iter()
-                .chain(&self.plan.steps)
-                .any(|step| step.member == node.name);
+            self.issue_certificates(&node, renews);
+            self.put_back(&node);
+            self.start_kubelet(&node);
+            if peer.as_ref().is_some_and(Peer::works) {
+                continue;
+            }
+            let has_steps = self.plan.steps.iter().any(|step| step.member == node.name);
             let is_up = peer.is_some_and(|peer| peer.life == Life::Waits);
             // Enough members run: they are electing a leader.
             let running = self.cluster.voters().filter(|peer| peer.answers).count();
@@ -103,20 +136,37 @@ impl Planner<'_> {
             let can_work = !is_up || awaits_list || running >= self.cluster.margin().need;
 
             let is_due = !node.local.is_running && node.local.kubelet == "active" && !node.local.has_crashed();
-            if can_work && (is_repaired || self.history.elapsed < if is_due { BACK_OFF } else { STARTING }) {
+            let patience = match () {
+                () if !node.local.control_plane.stopped.is_empty() || node.local.damage().is_some() => PROMPTLY,
+                () if is_due || (node.local.is_running && !self.tasks(&node).is_empty()) => BACK_OFF,
+                () => STARTING,
+            };
+            // Its cause can be gone, while the kubelet still pauses.
+            if !has_steps
+                && !node.local.is_running
+                && patience != PROMPTLY
+                && self.tasks(&node).is_empty()
+                && self.history.elapsed > PROMPTLY
+                && self.kubelet_obstacle(&node).is_none()
+            {
+                self.on(&node, Task::StartKubelet);
+            }
+            if can_work && (has_steps || self.history.elapsed < patience) {
                 starting.push(node.name);
             }
         }
         starting.iter().for_each(|name| self.wait(name, "is healthy"));
     }
 
-    /// Whether the kubelet starts etcd afterwards.
-    fn start_again(&mut self, node: &Node) -> bool {
+    fn may_start(&mut self, node: &Node) -> bool {
         let Some(manifest) = node.manifest() else { return false };
+        if node.local.is_running && node.local.manifest().is_some() {
+            return true;
+        }
         let danger = if node.flag("force-new-cluster").is_some_and(|value| value != "false") {
             Some("its manifest has --force-new-cluster")
-        } else if manifest.has_mapped_data {
-            Some("its manifest mounts another folder at --data-dir, which was not read")
+        } else if manifest.has_mapped_data && manifest.data.is_none() {
+            Some("its manifest mounts no folder of the node at --data-dir")
         } else {
             (!node.local.has_data()).then_some("its data are missing, or their disk is not mounted")
         };
@@ -126,16 +176,7 @@ impl Planner<'_> {
                 .push(format!("etcd is not started on node {}: {why}", node.name));
             return false;
         }
-        if node.local.manifest().is_none() {
-            // etcd is last: while it is missing, a second run looks for the others.
-            self.on(
-                node,
-                Task::PutBack([node.moved_with_it(), vec![manifest.path.clone()]].concat()),
-            );
-        }
-        if node.local.kubelet == "inactive" {
-            self.on(node, Task::StartKubelet);
-        }
+
         true
     }
 
@@ -171,90 +212,5 @@ impl Planner<'_> {
                 peer.name
             ));
         }
-    }
-}
-
-impl Cluster {
-    /// The voters that answer, the latest data first. The term says nothing: a lonely member raises it.
-    pub fn ranked(&self) -> Vec<&Peer> {
-        let mut ranked: Vec<&Peer> = self.voters().filter(|peer| peer.answers).collect();
-        ranked.sort_by_key(|peer| Reverse((peer.index, peer.revision)));
-        ranked
-    }
-
-    fn survivors(&self) -> Error {
-        let mut error = Error::refused("etcd has no quorum, and recover cannot start enough members");
-        let ranked = self.ranked();
-        for (place, peer) in ranked.iter().enumerate() {
-            let (index, revision) = (peer.index.unwrap_or_default(), peer.revision.unwrap_or_default());
-            error = error.caused_by(format!(
-                "survivor {}: {}, with raft index {index} and revision {revision}",
-                place + 1,
-                peer.name
-            ));
-        }
-        let silent: Vec<&Peer> = self.voters().filter(|peer| !peer.answers).collect();
-        for peer in &silent {
-            error = error.hint(format!(
-                "no data are lost if it starts again: {}",
-                advice::start(self.layout, peer.node.as_ref().unwrap_or(&peer.name))
-            ));
-        }
-        error = error.hint(format!(
-            "the status shows why members do not run: '{}'",
-            own_command(&[])
-        ));
-        if self.layout != Layout::Kubeadm || self.nodes.is_empty() {
-            return self.by_hand(error, ranked.first().copied());
-        }
-        if !self.has_list && !ranked.is_empty() {
-            return error.hint("no survivor has returned the member list, which a restore needs: re-run");
-        }
-        let from = format!("--from={}", ranked.first().map_or("FILE", |peer| &peer.name));
-        let unread = silent
-            .iter()
-            .filter(|peer| peer.member.is_started() && self.node_of(peer).is_none());
-        let flags: Vec<String> = unread.map(|peer| format!("--powered-off={}", peer.name)).collect();
-        let words: Vec<&str> = ["recover", &from]
-            .into_iter()
-            .chain(flags.iter().map(String::as_str))
-            .collect();
-        error.hint(format!(
-            "only if the others are lost for good, and switched off: '{}'",
-            own_command(&words)
-        ))
-    }
-
-    /// Adds the commands of a restore that this run cannot make.
-    pub fn by_hand(&self, mut error: Error, best: Option<&Peer>) -> Error {
-        if best.is_some() {
-            error = error.hint(format!(
-                "save the data now: '{}'",
-                own_command(&["snapshot", "save", "etcd.db"])
-            ));
-        }
-        if matches!(self.layout, Layout::Kubeadm | Layout::Unknown) {
-            error = error.hint("on kubeadm nodes, recover repairs and restores with --ssh --sudo, without --endpoints");
-        }
-        if self.layout == Layout::Kubeadm {
-            return error;
-        }
-        let url = best
-            .and_then(|peer| peer.member.peer_urls.first())
-            .map_or("PEER-URL", String::as_str);
-        let data = best.and_then(|peer| self.node_of(peer)).map(|node| node.local.data());
-        let steps = advice::restore(self.layout, best.map_or("NAME", |peer| &peer.name), url, data);
-        steps
-            .into_iter()
-            .fold(error.hint("only if too many members are lost for good:"), Error::hint)
-    }
-
-    pub fn node_of(&self, peer: &Peer) -> Option<&Node> {
-        self.nodes
-            .iter()
-            .find(|node| match node.local.flag("initial-advertise-peer-urls") {
-                Some(url) => peer.has_url(url),
-                None => peer.has_host(&node.address),
-            })
     }
 }

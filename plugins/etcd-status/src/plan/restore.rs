@@ -4,13 +4,13 @@ use upkeep::{Error, Result};
 use upkeep_etcd::{Member, metrics::Alarm};
 
 use super::{
-    Action, Cluster, Node, Planner, Snapshot, Task,
+    Action, Cluster, Node, Planner, Snapshot, Source, Task,
     cluster::{Life, Peer},
     goal::Joiner,
     refusal,
 };
 use crate::{
-    decide::own_command,
+    decide::{own_command, rejoin_command},
     facts::{Layout, RESTORE, Restore},
 };
 
@@ -22,11 +22,20 @@ const BUMP: i64 = 1_000_000_000;
 #[derive(Debug, Clone)]
 pub struct Restoring {
     pub record: Restore,
+    /// `--etcdutl`.
+    pub tool: Option<String>,
     warnings: Vec<String>,
+    /// The nodes of old members that are no part of it.
+    others: Vec<String>,
 }
 
 impl Restoring {
-    pub fn of(cluster: &Cluster, from: &str, powered_off: &[String], snapshot: Option<Snapshot>) -> Result<Self> {
+    pub fn of(cluster: &Cluster, from: &str, powered_off: &[String], source: Source) -> Result<Self> {
+        let (snapshot, stored): (Option<&Snapshot>, &[Member]) = match &source {
+            Source::Survivor => (None, &[]),
+            Source::Snapshot(snapshot) => (Some(snapshot), &snapshot.contents.members),
+            Source::Database(members) => (None, members),
+        };
         if cluster.layout != Layout::Kubeadm || cluster.nodes.is_empty() {
             let error = Error::refused("a restore needs root on the nodes of a kubeadm cluster");
             let error = cluster
@@ -42,7 +51,7 @@ impl Restoring {
                     .or(cluster.ranked().first().copied()),
             ));
         }
-        let checksum = snapshot.as_ref().map(|snapshot| snapshot.checksum.clone());
+        let checksum = snapshot.map(|snapshot| snapshot.checksum.clone());
         let records = || cluster.nodes.iter().filter_map(|node| node.local.restore.as_ref());
         if records().any(|record| record.version != Restore::VERSION) {
             return Err(Error::refused(format!("cannot read {RESTORE} on a node"))
@@ -58,14 +67,22 @@ impl Restoring {
                     ..record.clone()
                 },
                 warnings: Vec::new(),
+                tool: None,
+                others: powered_off.to_vec(),
             });
         }
         let mut warnings: Vec<String> = Vec::new();
-        let old = old_members(cluster, snapshot.as_ref());
+        let old = old_members(cluster, stored);
         let mut peer_urls = prove_stoppable(cluster, &old, powered_off, &mut warnings)?;
-        let revision = match &snapshot {
-            Some(snapshot) => snapshot.contents.revision,
-            None => {
+        let revision = match &source {
+            Source::Snapshot(snapshot) => snapshot.contents.revision,
+            Source::Database(_) => {
+                let own: &str = stopped_voter(cluster, from, stored)?;
+                peer_urls.sort_by_key(|url| url != own);
+                warnings.push(format!("only the database of {from} is restored: it lacks what only its log has, usually the writes of the last 100 ms"));
+                0
+            }
+            Source::Survivor => {
                 let survivor = survivor(cluster, from, &mut warnings)?;
                 peer_urls.sort_by_key(|url| !survivor.has_url(url));
                 survivor.revision.unwrap_or_default()
@@ -94,8 +111,45 @@ impl Restoring {
             bump: BUMP.saturating_add(newest.saturating_sub(revision)),
             peer_urls,
         };
-        Ok(Self { record, warnings })
+        let others = old
+            .into_iter()
+            .filter(|peer| !record.peer_urls.iter().any(|url| peer.has_url(url)))
+            .map(|peer| peer.name)
+            .collect();
+        Ok(Self {
+            record,
+            tool: None,
+            warnings,
+            others,
+        })
     }
+}
+
+/// The peer URL of the node whose database is restored, while no member runs.
+fn stopped_voter<'a>(cluster: &'a Cluster, from: &str, stored: &[Member]) -> Result<&'a str> {
+    let own: &str = cluster
+        .nodes
+        .iter()
+        .find(|node| node.name == from)
+        .and_then(Node::peer_url)
+        .unwrap_or_default();
+    let is_voter: bool = stored
+        .iter()
+        .any(|member| !member.is_learner && member.peer_urls.iter().any(|url| url == own));
+    if cluster
+        .nodes
+        .iter()
+        .all(|node| node.local.has_data() && !node.local.has_crashed())
+    {
+        return Err(Error::refused("no log shows damaged data, so etcd needs no restore")
+            .hint(format!("run '{}'", own_command(&["recover"]))));
+    }
+    is_voter.then_some(own).ok_or_else(|| {
+        Error::refused(format!(
+            "the database of {from} does not list it as a voter: it is damaged, or that of a learner"
+        ))
+        .hint("restore another member, or a snapshot")
+    })
 }
 
 /// The member whose data are restored.
@@ -136,7 +190,7 @@ fn survivor<'a>(cluster: &'a Cluster, from: &str, warnings: &mut Vec<String>) ->
 }
 
 /// Without a trusted member list: all that the snapshot or any manifest names.
-fn old_members(cluster: &Cluster, snapshot: Option<&Snapshot>) -> Vec<Peer> {
+pub fn old_members(cluster: &Cluster, stored: &[Member]) -> Vec<Peer> {
     let mut old: Vec<Peer> = cluster
         .members
         .iter()
@@ -159,11 +213,7 @@ fn old_members(cluster: &Cluster, snapshot: Option<&Snapshot>) -> Vec<Peer> {
             peer_urls: vec![url.to_owned()],
             ..Member::default()
         });
-    for member in named.chain(
-        snapshot
-            .into_iter()
-            .flat_map(|snapshot| snapshot.contents.members.clone()),
-    ) {
+    for member in named.chain(stored.iter().cloned()) {
         if member.is_started()
             && !member
                 .peer_urls
@@ -237,10 +287,20 @@ impl Planner<'_> {
             return Err(refusal("no node has a manifest of etcd"));
         };
         self.plan.warnings.clone_from(&restoring.warnings);
-        nodes.iter().for_each(|node| self.issue_certificates(node));
+        for node in &nodes {
+            self.issue_certificates(node, false);
+            self.check_kubelet(node)?;
+            self.start_runtime(node);
+        }
+        let rejoin = |name: &String| format!("when the machine of {name} is back: '{}'", rejoin_command(name));
+        self.plan.notes.extend(restoring.others.iter().map(rejoin));
         let is_restored =
             first.local.has_data() && first.has_file(first.local.data(), &format!("member-before-{}", record.token));
         if !is_restored {
+            restoring
+                .tool
+                .iter()
+                .for_each(|file| self.once(first, Task::UploadTool(file.clone())));
             self.exchange_data(record, first, &nodes)?;
         }
         if !is_restored || first.local.manifest().is_none() {
@@ -266,12 +326,19 @@ impl Planner<'_> {
                 &Joiner {
                     name: node.member().to_owned(),
                     url: url.clone(),
+                    by_kubeadm: false,
                 },
                 false,
             )?;
         }
         // The name that the user has typed for the restore covers the time with two voters.
         self.plan.steps[joins..].iter_mut().for_each(|step| step.risk = None);
+        self.start_control_plane(record.bump == 0);
+        if record.bump == 0 {
+            self.once(first, Task::RestartWatchers);
+            self.plan.warnings.push("no tool on the node can raise the revision, so all that watches the API has to restart; --etcdutl=FILE (3.5.10 or later) avoids that".to_owned());
+            self.plan.notes.push("restart the other pods that watch the API, which keep their old view: the agents of the pod network, ingress controllers, storage drivers and operators".to_owned());
+        }
         self.test_write();
         for node in nodes
             .iter()
@@ -297,7 +364,7 @@ impl Planner<'_> {
             node.local
                 .restore
                 .as_ref()
-                .is_none_or(|known| known.token != record.token)
+                .is_none_or(|known| (&known.token, known.bump) != (&record.token, record.bump))
         }) {
             self.on(node, Task::Record(record.clone()));
         }

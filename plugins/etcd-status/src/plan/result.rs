@@ -36,10 +36,13 @@ impl Operation {
         has(&["H1"]) || (self.is_recovery() && (!works || has(&RECOVERED)))
     }
 
-    /// A note, if that comparison could not run.
+    /// A note about that comparison.
     pub(crate) fn unchecked(&self, facts: &Facts, diagnosis: &Diagnosis) -> Option<String> {
-        let why = facts.hash_error.as_ref()?;
-        (self.compares_data() && diagnosis.rows.len() > 1)
-            .then(|| format!("the data of the members were not compared: {why}"))
+        let note = facts
+            .hash_error
+            .as_ref()
+            .map(|why| format!("the data of the members were not compared: {why}"));
+        note.or(facts.agreement(diagnosis.rows.len()))
+            .filter(|_| self.compares_data() && diagnosis.rows.len() > 1)
     }
 }

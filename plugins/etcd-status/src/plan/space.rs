@@ -56,9 +56,11 @@ impl Planner<'_> {
             }
         }
         if !self.cluster.alarms.is_empty() {
-            self.plan
-                .notes
-                .push(format!("an alarm is still active: run '{}'", own_command(&["recover"])));
+            self.plan.notes.push(format!(
+                "an alarm is still active: run '{}'; if live data fill the quota, '{}' shows them",
+                own_command(&["recover"]),
+                own_command(&["usage"])
+            ));
         }
         Ok(())
     }

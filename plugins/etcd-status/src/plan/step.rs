@@ -2,7 +2,10 @@
 
 use upkeep_etcd::{Id, quorum::Margin};
 
-use crate::facts::Restore;
+use crate::facts::{
+    Restore,
+    control_plane::{KUBELET, Leaf},
+};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Step {
@@ -51,13 +54,16 @@ pub enum Task {
     /// Moves these files into the folder of the kubelet.
     PutBack(Vec<String>),
     StartKubelet,
-    /// `name` is that of kubeadm: `etcd-peer`. `stem` is the path without `.crt`, below its folder `pki`.
-    Issue {
-        name: &'static str,
-        stem: &'static str,
-        why: String,
-        hosts: Vec<String>,
-    },
+    /// The unit of a container runtime.
+    StartRuntime(String),
+    SwapOff,
+    Issue(Vec<Issued>),
+    /// Ends these static pods, and restarts the kubelet, which then starts all without a delay.
+    Restart(Vec<&'static str>),
+    /// Restarts the other kubelets, kube-proxy and DNS, whose caches are ahead of the restored data.
+    RestartWatchers,
+    /// The path of `--etcdutl`.
+    UploadTool(String),
     /// Moves the manifest aside, and ends the process.
     Stop,
     /// Starts etcd with these flags. Its data move to the folder `aside` first.
@@ -70,6 +76,32 @@ pub enum Task {
     Restore(Restore),
     /// Deletes the record.
     Finish,
+}
+
+/// A certificate to issue again.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Issued {
+    pub leaf: &'static Leaf,
+    pub why: String,
+    pub hosts: Vec<String>,
+}
+
+impl Task {
+    pub fn starts_kubelet(&self) -> bool {
+        match self {
+            Self::StartKubelet | Self::Restart(_) | Self::Stop | Self::Start { .. } => true,
+            Self::Issue(all) => all.iter().any(|one| one.leaf.name == KUBELET),
+            Self::PutBack(_)
+            | Self::StartRuntime(_)
+            | Self::SwapOff
+            | Self::RestartWatchers
+            | Self::UploadTool(_)
+            | Self::Record(_)
+            | Self::Upload(_)
+            | Self::Restore(_)
+            | Self::Finish => false,
+        }
+    }
 }
 
 impl Step {
@@ -90,6 +122,11 @@ impl Step {
             Action::OnNode(Task::PutBack(_)) => "move-manifests",
             Action::OnNode(Task::StartKubelet) => "start-kubelet",
             Action::OnNode(Task::Issue { .. }) => "issue-certificate",
+            Action::OnNode(Task::StartRuntime(_)) => "start-runtime",
+            Action::OnNode(Task::SwapOff) => "swap-off",
+            Action::OnNode(Task::Restart(_)) => "restart",
+            Action::OnNode(Task::RestartWatchers) => "restart-watchers",
+            Action::OnNode(Task::UploadTool(_)) => "upload-etcdutl",
             Action::OnNode(Task::Stop) => "stop",
             Action::OnNode(Task::Start { .. }) => "start",
             Action::OnNode(Task::Record(_)) => "begin-restore",

@@ -78,6 +78,7 @@ fn goal(kind: u8, id: Id) -> Goal {
     let new = Joiner {
         name: "20".to_owned(),
         url: url(32),
+        by_kubeadm: false,
     };
     match kind {
         0 => Goal::Remove(id),
@@ -222,7 +223,7 @@ fn a_learner_is_never_a_survivor() {
         cluster.ranked().iter().map(|peer| peer.id()).collect::<Vec<Id>>(),
         [Id(3), Id(1)]
     );
-    let refusal = restore::Restoring::of(&cluster, "cp2", &[], None).err();
+    let refusal = restore::Restoring::of(&cluster, "cp2", &[], Source::Survivor).err();
     assert!(refusal.is_some_and(|error| error.to_string().starts_with("cp2 is a learner")));
 }
 

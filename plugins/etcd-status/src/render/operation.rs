@@ -9,7 +9,7 @@ use upkeep::{
 use crate::{
     decide::{Diagnosis, Finding, Level, Verdict},
     facts::MANIFESTS,
-    plan::{Action, Plan, Step, Task},
+    plan::{Action, Issued, Plan, Step, Task},
 };
 
 /// What a step does, and its result line.
@@ -45,7 +45,10 @@ fn words(step: &Step) -> (String, String) {
         Action::Wait { until, .. } => (format!("wait until {name} {until}"), String::new()),
         Action::OnNode(task) => {
             let (plan, done) = task_words(task);
-            (format!("on node {name}, {plan}"), format!("node/{name} {done}"))
+            (
+                format!("on node {name}, {plan}"),
+                Vec::from_iter(done.lines().map(|line| format!("node/{name} {line}"))).join("\n"),
+            )
         }
     }
 }
@@ -66,10 +69,38 @@ fn task_words(task: &Task) -> (String, String) {
             )
         }
         Task::StartKubelet => both("start the kubelet, and restart the API server", "kubelet started"),
-        Task::Issue { name, why, .. } => (
-            format!("issue the certificate {name} again: {why}"),
-            format!("certificate {name} issued"),
+        Task::StartRuntime(unit) => (format!("start {unit}"), format!("{unit} started")),
+        Task::SwapOff => both(
+            "turn swap off until the next boot: the kubelet does not start with it",
+            "swap turned off; 'systemctl mask swap.target' there keeps it off",
         ),
+        Task::Issue(all) => {
+            let group = |alike: &[Issued]| {
+                format!(
+                    "{} ({})",
+                    Vec::from_iter(alike.iter().map(|one| one.leaf.name)).join(", "),
+                    alike[0].why
+                )
+            };
+            (
+                format!(
+                    "back up and issue again: {}",
+                    Vec::from_iter(all.chunk_by(|a, b| a.why == b.why).map(group)).join("; ")
+                ),
+                all.iter()
+                    .flat_map(|one| ["certificate ", one.leaf.name, " issued\n"])
+                    .collect(),
+            )
+        }
+        Task::Restart(names) => {
+            let names: String = [&["kubelet"], &names[..]].concat().join(", ");
+            (format!("restart {names}"), format!("{names} restarted"))
+        }
+        Task::RestartWatchers => both(
+            "restart kube-proxy and DNS; by SSH, restart the kubelets of all other nodes",
+            "watchers restarted",
+        ),
+        Task::UploadTool(file) => both(&format!("store a copy of {file}"), "etcdutl uploaded"),
         Task::Stop => both("stop etcd; this restarts the kubelet", "etcd stopped"),
         Task::Start {
             aside: Some(folder), ..
@@ -103,8 +134,8 @@ pub fn planned(step: &Step) -> String {
 }
 
 /// `member/cp3 removed`.
-pub fn result(step: &Step) -> String {
-    escape(&words(step).1)
+pub fn results(step: &Step) -> Vec<String> {
+    words(step).1.lines().map(escape).collect()
 }
 
 /// `etcd: OK 3/3 (need 2), can lose 1`.
@@ -130,6 +161,7 @@ pub fn preview(ui: &Ui, diagnosis: &Diagnosis, plan: &Plan) {
     let risks = plan.steps.iter().filter_map(|step| step.risk.as_ref());
     plan.warnings
         .iter()
+        .chain(&plan.left)
         .chain(risks)
         .for_each(|warning| ui.warning(&escape(warning)));
 }

@@ -8,7 +8,7 @@ use upkeep::{
 
 use super::narrow::{fits, room, tables};
 use crate::{
-    decide::{Change, Diagnosis, OtherEndpoint, Row, State, Verdict, etcdctl},
+    decide::{Change, Diagnosis, OtherEndpoint, Row, State, Verdict},
     facts::Facts,
 };
 
@@ -53,17 +53,9 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
             .iter()
             .for_each(|finding| ui.prose(&styles.finding(finding, 8)));
     }
-    let hints = diagnosis.findings.iter().filter_map(|finding| finding.hint.as_ref());
-    if let Some(line) = { hints }
-        .any(|hint| hint.contains("etcdctl "))
-        .then(|| etcdctl(facts, &diagnosis.rows))
-        .flatten()
-    {
-        ui.data("");
-        ui.data(&format!("Before you run etcdctl:\n  {line}"));
-    }
+
     let hash_error = facts.hash_error.as_ref().filter(|_| diagnosis.rows.len() > 1);
-    if hash_error.is_some() || !diagnosis.unchecked.is_empty() {
+    if hash_error.is_some() || facts.agreement(diagnosis.rows.len()).is_some() || !diagnosis.unchecked.is_empty() {
         ui.data("");
     }
     if !diagnosis.unchecked.is_empty() {
@@ -71,6 +63,9 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
     }
     if let Some(why) = hash_error {
         ui.data(&styles.dim(&format!("H1 (inconsistent data) was not checked: {}", escape(why))));
+    }
+    if let Some(text) = facts.agreement(diagnosis.rows.len()) {
+        ui.prose(&styles.dim(&text));
     }
     if let Some(command) = diagnosis.next(facts) {
         ui.data(&format!(

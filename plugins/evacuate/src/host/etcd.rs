@@ -3,12 +3,11 @@
 use std::time::Duration;
 
 use etcd_status::{Access, Consent, Operation, Options, Row, State, Verdict};
-use upkeep::{Result, args::DryRun, ssh::SshArgs};
+use upkeep::{Result, args::DryRun, endpoint::host_of, ssh::SshArgs};
 
 use super::{
     Permitted, Work,
     facts::{Etcd, Member, Scene},
-    kubeadm::host_of,
 };
 
 impl Work<'_> {

@@ -9,7 +9,8 @@ use std::{
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Taint;
 use serde::{Deserialize, Serialize};
-use upkeep::{machine::DOCKERSHIM, ssh::HostError};
+use serde_json::Value;
+use upkeep::{endpoint::Clients, machine::DOCKERSHIM, ssh::HostError};
 
 use crate::facts::Ready;
 
@@ -88,6 +89,12 @@ pub struct Machine {
     /// The address of `cni0`.
     pub bridge: Option<String>,
     pub stage: Stage,
+    /// `config.yaml` of its kubelet. Null if it is missing or invalid.
+    pub kubelet_config: Value,
+    /// The server in `kubelet.conf`.
+    pub server: String,
+    /// The services and the switches of the kernel that are on.
+    pub settings: BTreeSet<String>,
 }
 
 /// How far an unfinished run has come on a machine.
@@ -142,10 +149,10 @@ pub struct Kubeadm {
     /// The API server and the CA for new nodes.
     pub server: String,
     pub ca: String,
-    /// The clients of the API server, each with the addresses that it uses.
-    pub clients: Vec<(String, Vec<String>)>,
-    /// The nodes whose kubelet is missing among the clients.
-    pub unread_kubelets: Vec<String>,
+    /// Its ClusterConfiguration and KubeletConfiguration.
+    pub cluster: Value,
+    pub kubelet: Value,
+    pub clients: Clients,
 }
 
 /// A pod that stays on a drained node.
@@ -170,6 +177,9 @@ pub struct Reboot {
     pub has_member: bool,
     pub since: Timestamp,
     pub is_done: bool,
+    /// Those of its [`Machine`].
+    #[serde(default, rename = "v2.settings")]
+    pub settings: BTreeSet<String>,
 }
 
 /// What a join needs of the time before a reset. Stored in the backup.
@@ -189,7 +199,14 @@ pub struct Saved {
     pub archive: Option<PathBuf>,
     /// The files in the archive that a join does not create.
     pub extra_files: Vec<String>,
+    /// Since version 2: the files of the kubelet, its configuration, and its server.
+    pub kubelet_archive: Option<PathBuf>,
+    pub kubelet_config: Value,
+    pub server: String,
 }
+
+/// The static pods of kubeadm, by their names: `etcd`.
+pub type Manifests = BTreeMap<String, Value>;
 
 /// The container images of a node.
 #[derive(Debug, Clone, Default)]

@@ -7,58 +7,12 @@ use serde_json::json;
 use upkeep::{Error, Result, ssh::HostError, ui::list};
 
 use super::{
-    Permitted, Work,
-    decide::join::shared_files,
+    Permitted,
+    before_join::archive,
     facts::{Saved, Scene},
     machine,
 };
 use crate::{drive::patch::post_params, facts::Ready};
-
-impl Work<'_> {
-    /// Runs the checks of kubeadm while the node still works.
-    pub(super) async fn check_join(&self, scene: &Scene) -> Result<()> {
-        let case = self.case(scene, &[]);
-        let configuration = case.join_configuration(case.identified()?, &Saved::default(), "unused.0000000000000000");
-        let output: Vec<u8> = machine::ask(&self.pinned(scene)?, &["preflight", &configuration.to_string()]).await?;
-        case.check_preflight(&String::from_utf8_lossy(&output))?;
-        if scene.is_control_plane(self.options) {
-            self.shared_keys(scene).await?;
-        }
-        Ok(())
-    }
-
-    /// An archive from another control plane node. It stays in memory.
-    pub(super) async fn shared_keys(&self, scene: &Scene) -> Result<Vec<u8>> {
-        let mut error = Error::refused(format!(
-            "node/{} needs the keys of another control plane node",
-            scene.name
-        ));
-        for node in scene
-            .others
-            .iter()
-            .filter(|node| node.is_control_plane && node.ready == Ready::True)
-        {
-            let mut donor = Scene {
-                name: node.name.clone(),
-                node: Some(node.clone()),
-                ..Scene::default()
-            };
-            donor.machine = Some(self.idle_machine(&donor).await);
-            match self
-                .case(&donor, &[])
-                .identified()
-                .map(|machine| shared_files(machine, self.kubeadm.has_own_etcd))
-            {
-                Ok(files) if files.contains(&"pki/ca.key") => {
-                    return Ok(machine::ask(&self.pinned(&donor)?, &[vec!["pack"], files].concat()).await?);
-                }
-                Ok(_) => error = error.caused_by(format!("node/{} has no pki/ca.key", node.name)),
-                Err(why) => error = error.caused_by(why),
-            }
-        }
-        Err(error.hint("give SSH access to one; with an external CA, join by hand"))
-    }
-}
 
 impl Permitted<'_> {
     pub(super) async fn join(&self, scene: &Scene) -> Result<()> {
@@ -67,6 +21,10 @@ impl Permitted<'_> {
             scene.saved.clone().unwrap_or_default(),
             self.case(scene, &[]),
         );
+        let (keys, carried) = match saved.is_control_plane {
+            true => self.control_plane_files(scene).await?,
+            false => Default::default(),
+        };
         if scene.node.is_some() {
             let is_ready = async || {
                 Ok((self.node(name).await?.ready == Ready::True)
@@ -76,9 +34,8 @@ impl Permitted<'_> {
         } else if !saved.labels.is_empty() {
             self.create_node(name, &saved).await?;
         }
-        if let Some(archive) = saved.archive.as_ref().filter(|_| !saved.extra_files.is_empty()) {
-            let content = std::fs::read(archive)
-                .map_err(|error| Error::failed(format!("cannot read {}", archive.display())).caused_by(error))?;
+        if saved.archive.is_some() && !saved.extra_files.is_empty() {
+            let content: Vec<u8> = archive(saved.archive.as_deref())?;
             let words: Vec<&str> = ["unpack"]
                 .into_iter()
                 .chain(saved.extra_files.iter().map(String::as_str))
@@ -86,7 +43,7 @@ impl Permitted<'_> {
             self.act(scene, &words, &content).await?;
         }
         if saved.is_control_plane {
-            self.act(scene, &["unpack"], &self.shared_keys(scene).await?).await?;
+            self.act(scene, &["unpack"], &keys).await?;
         }
         let token = self.run.patiently(name, async || self.create_token(name).await).await?;
         let cluster =
@@ -98,12 +55,36 @@ impl Permitted<'_> {
             "contexts": [{"name": "join", "context": {"cluster": "kubernetes", "user": "join"}}],
         });
         let machine = case.identified()?;
+        let is_plain = |url: &&str| url.chars().all(|c| c.is_ascii_alphanumeric() || ":/.-[]".contains(c));
         let words = [
             "join",
             &case.join_configuration(machine, &saved, &token).to_string(),
             &discovery.to_string(),
+            if machine.kubeadm < Some(22) && saved.is_control_plane {
+                "--experimental-patches=patches"
+            } else {
+                ""
+            },
+            if case.kubelet_differences().is_empty() {
+                "config.yaml"
+            } else {
+                "nothing"
+            },
+            Some(saved.server.as_str()).filter(is_plain).unwrap_or_default(),
         ];
-        let evidence = match machine::act(self.permit, self.pinned(scene)?, &words, b"").await {
+        let patches: Vec<String> = carried
+            .iter()
+            .map(|one| format!("{}={}", one.name, json!(one.patch)))
+            .collect();
+        let words: Vec<&str> = words.into_iter().chain(patches.iter().map(String::as_str)).collect();
+        let evidence = match machine::act(
+            self.permit,
+            self.pinned(scene)?,
+            &words,
+            &archive(saved.kubelet_archive.as_deref())?,
+        )
+        .await
+        {
             Err(HostError::Script(evidence)) => evidence,
             // After a lost connection, kubeadm continues and needs the token. The next step or run deletes it.
             ended => return Ok(ended.map(drop)?),
@@ -157,23 +138,39 @@ impl Permitted<'_> {
             _ => Ok(None),
         };
         self.wait(name, "become Ready", lacks).await?;
-        // For example that of the encryption of Secrets.
         let now = self
             .run
             .patiently(name, async || Ok(self.idle_machine(scene).await?))
-            .await?
-            .api_server_flags;
-        let lost: Vec<String> = scene
-            .saved
+            .await?;
+        let wanted: usize = now
+            .files
             .iter()
-            .flat_map(|saved| saved.api_server_flags.keys())
-            .filter(|flag| !now.is_empty() && !now.contains_key(*flag))
-            .map(|flag| format!("--{flag}"))
-            .collect();
-        if !lost.is_empty() {
+            .filter(|file| file.matches('/').count() == 1 && file.starts_with("manifests/") && file.ends_with(".yaml"))
+            .count();
+        let late = async || {
+            let (ready, late): (Vec<_>, Vec<_>) = self
+                .residents(name)
+                .await?
+                .into_iter()
+                .filter(|pod| pod.owner.ends_with(&format!("-{name}")))
+                .partition(|pod| pod.is_ready);
+            Ok((ready.len() < wanted).then(|| {
+                format!(
+                    "{} of {wanted} are Ready; not Ready: [{}]",
+                    ready.len(),
+                    list(late.iter().map(|pod| &pod.owner), 2)
+                )
+            }))
+        };
+        self.wait(name, "start its static pods", late).await?;
+        if let Some(saved) = scene
+            .saved
+            .as_ref()
+            .filter(|saved| !saved.server.is_empty() && saved.server != now.server)
+        {
             self.warn(format!(
-                "the API server of node/{name} lacks flags of its old manifest, which is in the backup: {}",
-                list(lost, 10)
+                "the kubelet of node/{name} now uses {}, because {} did not answer",
+                now.server, saved.server
             ));
         }
         Ok(())

@@ -1,27 +1,19 @@
-//! The settings of kubeadm in the cluster, and who uses which address of the API server.
-
-use std::collections::BTreeMap;
+//! The settings of kubeadm in the cluster.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use futures::{future::join_all, try_join};
+use futures::try_join;
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
 use serde_json::Value;
 use upkeep::{Error, Result};
 
-use super::{
-    Work,
-    facts::{Kubeadm, Node},
-    machine,
-};
-use crate::facts::Ready;
+use super::{Work, facts::Kubeadm};
 
 impl Work<'_> {
     pub(super) async fn read_kubeadm(&self) -> Result<Kubeadm> {
-        let (config, info, proxy, mut kubelet) = try_join!(
+        let (config, info, mut kubelet) = try_join!(
             self.setting("kube-system", "kubeadm-config", "ClusterConfiguration"),
             self.setting("kube-public", "cluster-info", "kubeconfig"),
-            self.setting("kube-system", "kube-proxy", "kubeconfig.conf"),
             self.setting("kube-system", "kubelet-config", "kubelet"),
         )?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
@@ -45,12 +37,7 @@ impl Work<'_> {
         };
         let cluster = |kubeconfig: &Value, field: &str| text(&kubeconfig["clusters"][0]["cluster"][field]);
         let (endpoint, server) = (text(&config["controlPlaneEndpoint"]), cluster(&info, "server"));
-        let clients = [
-            ("controlPlaneEndpoint", endpoint.clone()),
-            ("cluster-info", server.clone()),
-            ("kube-proxy", cluster(&proxy, "server")),
-            ("your kubeconfig", self.connection.server.clone()),
-        ];
+
         let ca = STANDARD
             .decode(cluster(&info, "certificate-authority-data"))
             .unwrap_or_default();
@@ -66,8 +53,9 @@ impl Work<'_> {
                 .to_owned(),
             server,
             ca: String::from_utf8_lossy(&ca).into_owned(),
-            clients: resolved(clients.map(|(client, url)| (client.to_owned(), url)).into()).await,
-            unread_kubelets: Vec::new(),
+            cluster: config,
+            kubelet,
+            clients: Default::default(),
         })
     }
 
@@ -85,59 +73,4 @@ impl Work<'_> {
                 .hint("correct it first")
             })
     }
-
-    /// Only the machine of a kubelet shows which API server it uses.
-    pub(super) async fn read_kubelets(&mut self, nodes: &[Node]) {
-        let staying = nodes
-            .iter()
-            .filter(|node| node.ready != Ready::Unknown && !self.drain.names.contains(&node.name));
-        let read = staying.map(async |node| {
-            (
-                &node.name,
-                machine::api_server(&self.host_at(&node.name, &node.ssh))
-                    .await
-                    .unwrap_or_default(),
-            )
-        });
-        let servers = join_all(read).await;
-        let unread = servers.iter().filter(|(_, url)| host_of(url).is_none());
-        self.kubeadm.unread_kubelets = unread.map(|(name, _)| (*name).clone()).collect();
-        let clients = servers
-            .into_iter()
-            .map(|(name, url)| (format!("the kubelet of {name}"), url));
-        self.kubeadm.clients.extend(resolved(clients.collect()).await);
-    }
-}
-
-/// A name that only nodes can resolve stays as it is.
-async fn resolved(clients: Vec<(String, String)>) -> Vec<(String, Vec<String>)> {
-    let mut known: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    let mut all: Vec<(String, Vec<String>)> = Vec::new();
-    for (client, host) in clients
-        .into_iter()
-        .filter_map(|(client, url)| Some((client, host_of(&url)?)))
-    {
-        if !known.contains_key(&host) {
-            let found = tokio::net::lookup_host((host.as_str(), 0)).await;
-            known.insert(
-                host.clone(),
-                found.map_or_else(
-                    |_| vec![host.clone()],
-                    |found| found.map(|address| address.ip().to_string()).collect(),
-                ),
-            );
-        }
-        all.push((client, known[&host].clone()));
-    }
-    all
-}
-
-pub fn host_of(url: &str) -> Option<String> {
-    Some(
-        url.parse::<http::Uri>()
-            .ok()?
-            .host()?
-            .trim_matches(['[', ']'])
-            .to_owned(),
-    )
 }

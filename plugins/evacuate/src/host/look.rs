@@ -7,6 +7,7 @@ use k8s_openapi::api::core::v1 as core;
 use kube::api::ListParams;
 use upkeep::{
     Result,
+    endpoint::Clients,
     ssh::{Evidence, Host, HostError},
 };
 
@@ -15,7 +16,7 @@ use super::{
     facts::{Machine, Node, Reboot, Saved, Scene},
     machine,
 };
-use crate::{gather::not_a_selector, rules::host::Operation};
+use crate::{facts::Ready, gather::not_a_selector, rules::host::Operation};
 
 impl Work<'_> {
     /// All chosen nodes.
@@ -45,12 +46,19 @@ impl Work<'_> {
             self.scene(name, &nodes, &records, saved).await
         });
         let scenes = try_join_all(scenes).await?;
-        if self.kubeadm.exists
-            && scenes
-                .iter()
-                .any(|scene| scene.is_control_plane(self.options) && scene.read_machine().is_some())
-        {
-            self.read_kubelets(&nodes).await;
+        if operation != Operation::PruneImages && scenes.iter().any(|scene| scene.is_control_plane(self.options)) {
+            // For a reboot, it is only a warning. For a machine that is off, a kubeconfig is enough.
+            let has_ssh: bool = !self.options.is_powered_off || self.options.ssh != Default::default();
+            let asked = nodes.iter().filter(|node| {
+                has_ssh
+                    && node.ready != Ready::Unknown
+                    && match operation == Operation::Reboot {
+                        true => node.is_control_plane,
+                        false => !names.contains(&node.name),
+                    }
+            });
+            let hosts: Vec<Host> = asked.map(|node| self.host_at(&node.name, &node.ssh)).collect();
+            self.kubeadm.clients = Clients::read(Some(self.connection), &hosts).await;
         }
         Ok(scenes)
     }

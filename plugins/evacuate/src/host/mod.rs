@@ -4,6 +4,7 @@
 //! a [`crate::Roll`], and [`steps`] makes each.
 
 mod batches;
+mod before_join;
 mod cluster;
 mod decide;
 mod etcd;

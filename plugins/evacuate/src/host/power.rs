@@ -41,6 +41,7 @@ impl Permitted<'_> {
             has_member: scene.member(self.options).is_some(),
             since: Timestamp::now(),
             is_done: false,
+            settings: machine.settings.clone(),
         };
         self.store(scene, &record).await?;
         match machine::act(
@@ -70,11 +71,18 @@ impl Permitted<'_> {
             why => Ok(why),
         };
         self.wait(name, "return", lacks).await?;
+        self.run
+            .patiently(name, async || {
+                self.case(scene, &[])
+                    .check_settings(&record, &self.idle_machine(scene).await?)
+            })
+            .await?;
         self.store(
             scene,
             &Reboot {
                 is_done: true,
                 awaited: Vec::new(),
+                settings: Default::default(),
                 ..record
             },
         )
@@ -112,6 +120,7 @@ impl Permitted<'_> {
             &Reboot {
                 is_done: true,
                 awaited: Vec::new(),
+                settings: Default::default(),
                 ..scene.reboot.clone().unwrap_or_default()
             },
         )

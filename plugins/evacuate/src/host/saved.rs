@@ -18,7 +18,7 @@ use super::{
 };
 use crate::drive::undo::undone;
 
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 
 impl Work<'_> {
     /// From the latest backup of this node in this cluster.
@@ -46,6 +46,9 @@ impl Work<'_> {
             // Otherwise, an earlier backup has the complete files.
             if machine.stage != Stage::Changed || saved.archive.is_none() {
                 (saved.archive, saved.extra_files) = (Some(archive), extra_files(machine));
+                let files: Vec<u8> = machine::ask(&self.pinned(scene)?, &["pack_kubelet"]).await?;
+                saved.kubelet_archive = Some(backup.save_file(&format!("machines/{name}.kubelet.tar.gz"), &files)?);
+                (saved.kubelet_config, saved.server) = (machine.kubelet_config.clone(), machine.server.clone());
                 (saved.kubelet_flags, saved.api_server_flags) =
                     (machine.kubelet_flags.clone(), machine.api_server_flags.clone());
             }
@@ -115,7 +118,9 @@ fn read(folder: &Path, name: &str) -> Result<Option<Saved>> {
         .pop()
         .unwrap_or_default();
     match file == own {
-        true if value["version"] != VERSION => Err(invalid(&format!("its version is not {VERSION}"))),
+        true if !(1..=VERSION).any(|known| value["version"] == known) => {
+            Err(invalid(&format!("its version is not 1 or {VERSION}")))
+        }
         true => serde_json::from_value(value).map(Some).map_err(|why| invalid(&why)),
         false => Ok(Some(with_node(
             Saved::default(),

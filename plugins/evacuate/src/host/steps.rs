@@ -116,9 +116,17 @@ impl Permitted<'_> {
         } else {
             ""
         };
-        self.act(scene, &["reset", &machine.cri_socket(), data], b"")
-            .await
-            .map(drop)
+        let socket: String = machine.cri_socket();
+        let mut words: Vec<&str> = vec!["reset", &socket, data, case.virtual_ip().map_or("", String::as_str)];
+        words.extend(
+            scene
+                .saved
+                .iter()
+                .flat_map(|saved| &saved.extra_files)
+                .map(String::as_str)
+                .filter(|file| file.starts_with("manifests/")),
+        );
+        self.act(scene, &words, b"").await.map(drop)
     }
 
     async fn clean_network(&self, scene: &Scene) -> Result<()> {

@@ -62,6 +62,9 @@ fn advice(sample: &Sample, fault: &Fault) -> Option<&'static str> {
     if *fault == Fault::Other(Login::REJECTED.to_owned()) {
         return Some("check the user and the password");
     }
+    if fault.is_auth() {
+        return Some("etcd authentication is enabled: add --etcd-user");
+    }
     if sample.metrics().is_some() {
         return Some("this is the metrics port: use the client port, usually 2379");
     }

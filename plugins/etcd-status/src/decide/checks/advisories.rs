@@ -51,9 +51,10 @@ pub fn hidden_learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let (name, id) = (row.member.title(), row.member.id);
         let evidence =
             format!("{name} is a learner and does not vote, but since `member update` the member list shows a voter");
-        let hint = context.for_members(format!(
-            "remove it ('etcdctl member remove {id}'), upgrade etcd, and add it again"
-        ));
+        let hint = context.change(
+            "upgrade etcd and add it again, after you remove it",
+            &["remove", &id.to_string()],
+        );
         findings.push(Finding::new("V2", Level::Warn, evidence).hint(hint));
     }
 }
@@ -80,7 +81,7 @@ pub fn zombies(context: &Context<'_>, findings: &mut Vec<Finding>) {
             );
             findings.push(
                 Finding::new("V2", Level::Warn, evidence)
-                    .hint(context.for_members(format!("remove it again: 'etcdctl member remove {id}'"))),
+                    .hint(context.change("remove it again", &["remove", &id.to_string()])),
             );
         }
     }

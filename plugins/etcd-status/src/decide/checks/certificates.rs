@@ -19,9 +19,6 @@ const DAY: i64 = 86_400;
 
 /// What helps against dates in the future.
 pub const CLOCKS: &str = "compare the clock of this machine with that of the machine that signed the certificate";
-const RENEW: &str =
-    "on that node, run 'kubeadm certs renew etcd-server; kubeadm certs renew etcd-peer', then restart etcd";
-const REPLACE: &str = "on that node, delete /etc/kubernetes/pki/etcd/server.crt and server.key, then run 'kubeadm init phase certs etcd-server'";
 
 /// C1: a server certificate that fails verification.
 pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -31,16 +28,16 @@ pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
         };
         let hint: &str = match refused.why {
             // The CA is that of the node.
-            Why::UnknownAuthority if !context.facts.machines.is_empty() => &context.for_certificates(REPLACE),
+            Why::UnknownAuthority if !context.facts.machines.is_empty() => &context.issue(false),
             Why::UnknownAuthority if context.facts.credentials.authorities.is_empty() => {
                 "add --cacert with the CA of etcd, for kubeadm /etc/kubernetes/pki/etcd/ca.crt"
             }
             Why::UnknownAuthority => {
                 "check that --cacert is the CA of this etcd; if it is, another CA signed the certificate of this member"
             }
-            Why::Expired => &context.for_certificates(RENEW),
+            Why::Expired => &context.issue(true),
             Why::NotYetValid => CLOCKS,
-            _ => &context.for_certificates(REPLACE),
+            _ => &context.issue(true),
         };
         let evidence = format!("endpoint {}: {refused}", sample.address);
         findings.push(Finding::new("C1", Level::Warn, evidence).hint(hint));
@@ -66,7 +63,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
             days(left),
             date(certificate.not_after)
         );
-        findings.push(Finding::new("C2", level, evidence).hint(context.for_certificates(RENEW)));
+        findings.push(Finding::new("C2", level, evidence).hint(context.issue(false)));
     }
     for authority in &context.facts.credentials.authorities {
         let left = authority.not_after - now;
@@ -108,7 +105,7 @@ pub fn names(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 certificate.names.join(", ")
             }
         );
-        findings.push(Finding::new("C3", Level::Warn, evidence).hint(context.for_certificates(REPLACE)));
+        findings.push(Finding::new("C3", Level::Warn, evidence).hint(context.issue(true)));
     }
 }
 
@@ -135,10 +132,7 @@ pub fn copies(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 .first()
                 .map_or("-", |(_, certificate)| certificate.subject.as_str())
         );
-        findings.push(
-            Finding::new("C4", Level::Warn, evidence)
-                .hint(context.for_certificates(format!("replace the copy: {REPLACE}"))),
-        );
+        findings.push(Finding::new("C4", Level::Warn, evidence).hint(context.issue(false)));
     }
 }
 

@@ -11,11 +11,10 @@ use super::{
 };
 
 const DAY: i64 = 86_400;
-const RENEW: &str = "on a control plane node, run 'kubeadm certs renew etcd-healthcheck-client'";
 
 /// O1: the dates of `--cert`.
 pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let renew: &str = &context.for_certificates(RENEW);
+    let renew: &str = &context.issue(false);
     let Some(own) = &context.facts.credentials.certificate else {
         return;
     };
@@ -45,7 +44,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// O1, too: members reject `--cert`, or require one.
 pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let renew: &str = &context.for_certificates(RENEW);
+    let renew: &str = &context.issue(false);
     let mut of: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for sample in &context.facts.samples {
         if let Some(Fault::ClientCertificate(alert)) = sample.fault() {

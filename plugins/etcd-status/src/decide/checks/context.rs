@@ -81,15 +81,6 @@ impl<'a> Context<'a> {
         self.samples(id).find_map(Sample::vars)
     }
 
-    /// An etcdctl command for one member. In a pod a flag names it. On a machine, the flag is refused if `ETCDCTL_ENDPOINTS` is set.
-    pub fn etcdctl_at(&self, row: &Row, command: &str) -> String {
-        let url = row.client_url();
-        match self.facts.kubernetes.is_some() || !self.facts.machines.is_empty() {
-            true => format!("'etcdctl {command} --endpoints={url}'"),
-            false => format!("'ETCDCTL_ENDPOINTS={url} etcdctl {command}'"),
-        }
-    }
-
     /// The nodes that SSH has read.
     pub fn read(&self) -> impl Iterator<Item = (&'a Machine, &'a Local)> {
         let machines = self.facts.machines.iter();
@@ -187,6 +178,6 @@ mod tests {
         let reset = Local { pod: None, ..local(3) };
         three.facts.machines = vec![machine(3, Ok(reset))];
         let hint = three.findings("M3").pop().and_then(|found| found.hint);
-        assert!(hint.is_some_and(|hint| hint.ends_with("'etcdctl member remove 3'")));
+        assert!(hint.is_some_and(|hint| hint.ends_with("'kubectl etcd-status remove 3'")));
     }
 }

@@ -5,9 +5,6 @@ use super::{
     Context,
 };
 
-/// Names no members: a member can answer as many, so that its group is the largest.
-const HINT: &str = "before you change anything, save a snapshot of each member: 'etcdctl snapshot save FILE'; then replace the members with the wrong data, usually the smaller group: stop etcd, keep its data directory, remove the member, and add it again with an empty directory";
-
 /// H1: checksums of the same revision and compact revision differ, in two rounds.
 pub fn hashes(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let differing = || context.facts.hash_rounds.iter().filter(|round| round.differs());
@@ -29,7 +26,16 @@ pub fn hashes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             round.revision,
             groups.join("; ")
         );
-        findings.push(Finding::new("H1", Level::Crit, evidence).hint(HINT));
+        // Names no members: a member can answer as many, so that its group is the largest.
+        let hint = format!(
+            "before you change anything, save a snapshot of each member: '{}'; then {}",
+            context.snapshot("MEMBER"),
+            context.change(
+                "remove those with the wrong data, usually the smaller group, and add them again",
+                &["remove", "MEMBER"]
+            )
+        );
+        findings.push(Finding::new("H1", Level::Crit, evidence).hint(hint));
     }
 }
 

@@ -5,6 +5,7 @@ use crate::{
     decide::{
         Finding,
         advice::{self, Owner},
+        own_command, rejoin_command, ssh_command,
     },
     facts::Layout,
 };
@@ -41,9 +42,43 @@ impl Context<'_> {
         }
     }
 
-    /// A hint that resets a node, which is both.
-    pub fn for_reset(&self, hint: impl Into<String>) -> String {
-        self.for_kubeadm(self.for_members(hint))
+    /// `text`, and the command that resets a node and joins it.
+    pub fn rejoin(&self, text: &str, node: &str) -> String {
+        match self.facts.is_stacked() {
+            true => self.for_members(format!("{text}: '{}'", rejoin_command(node))),
+            false => advice::logs(self.facts.layout()),
+        }
+    }
+
+    /// `text`, and a command that changes the member list.
+    pub fn change(&self, text: &str, words: &[&str]) -> String {
+        self.for_members(format!("{text}: '{}'", own_command(words)))
+    }
+
+    /// How to get new certificates. `is_broken`: they have expired, or lack the names of their node.
+    pub fn issue(&self, is_broken: bool) -> String {
+        self.for_certificates(format!(
+            "run '{}'",
+            ssh_command(if is_broken {
+                &["recover"]
+            } else {
+                &["recover", "--renew-certs"]
+            })
+        ))
+    }
+
+    /// The command that saves the data of a member. The etcd pod cannot send a file.
+    pub fn snapshot(&self, member: &str) -> String {
+        let words = [
+            "snapshot",
+            "save",
+            &format!("etcd-{member}.db"),
+            &format!("--from={member}"),
+        ];
+        match self.facts.kubernetes.is_some() && self.facts.credentials.certificate.is_none() {
+            true => ssh_command(&words),
+            false => own_command(&words),
+        }
     }
 
     /// The file in which operators change the flags of a member.

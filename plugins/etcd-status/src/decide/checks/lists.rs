@@ -58,27 +58,19 @@ pub fn peer_urls(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for row in context.rows.members.iter().filter(|row| row.state.works()) {
         let urls = row.member.peer_urls.join(", ");
         let name = row.member.title();
-        let update = format!(
-            "'etcdctl member update {} --peer-urls=https://HOST:2380'",
-            row.member.id
-        );
+        let update = |text: &str| context.change(text, &["update", &row.member.id.to_string(), "https://HOST:2380"]);
         if is_undialled(context, row) {
             let evidence = format!(
                 "no other member can connect to the peer URL {urls} of {name}: after a restart of the others, {name} stays disconnected"
             );
-            findings.push(
-                Finding::new("M10", Level::Warn, evidence)
-                    .hint(context.for_members(format!("correct the URL: {update}"))),
-            );
+            findings.push(Finding::new("M10", Level::Warn, evidence).hint(update("correct the URL")));
         } else if is_elsewhere(row) && context.rows.members.iter().filter(|row| is_elsewhere(row)).count() == 1 {
             // If all members are like that, they have a separate network for peers.
             let evidence = format!(
                 "the peer URL {urls} of {name} is on another host than its client URL {}",
                 row.member.client_urls.join(", ")
             );
-            let hint = context.for_members(format!(
-                "a virtual IP cannot be a peer URL; if it is wrong, correct it: {update}"
-            ));
+            let hint = update("a virtual IP cannot be a peer URL; if it is wrong, correct it");
             findings.push(Finding::new("M10", Level::Warn, evidence).hint(hint));
         }
     }

@@ -8,6 +8,7 @@ use super::{
     disks::{mount, with_disk},
     nodes::COMPARE,
 };
+use crate::decide::chain;
 use crate::facts::{Local, MANIFESTS, Machine};
 
 /// Longer messages are cut, in characters.
@@ -54,7 +55,7 @@ static KNOWN: [(&str, &str, Fix); 10] = [
         "member count is unequal",
         "its --initial-cluster does not match the member list",
         Fix::Manifest(
-            "correct the flag in /etc/kubernetes/manifests/etcd.yaml on node NODE; 'etcdctl member list' shows the members",
+            "correct the flag in /etc/kubernetes/manifests/etcd.yaml on node NODE; -o wide shows the members",
         ),
     ),
     (
@@ -111,6 +112,9 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// Without the kubelet, nothing starts etcd.
 fn kubelet(machine: &Machine, local: &Local) -> Option<Reason> {
+    if let Some(broken) = chain::of_host(&machine.node, local) {
+        return Some((format!(": {}", broken.evidence), broken.hint));
+    }
     let (state, command) = match local.kubelet.as_str() {
         "inactive" => ("is stopped", "systemctl start kubelet"),
         "failed" | "activating" => ("does not start", "journalctl -u kubelet -n 50"),
@@ -137,24 +141,23 @@ fn known(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<Reas
         Some((text, known))
     })?;
     let replace = || match context.verdict {
+        Verdict::Lost if context.answering().next().is_none() => {
+            "keep its data: if too few members have sound ones, recover names the source for a restore".to_owned()
+        }
         Verdict::Lost => "start the other members first: to replace this one, etcd needs a quorum".to_owned(),
         Verdict::Split | Verdict::Unknown => "keep its data until the other members are known to be healthy".to_owned(),
-        _ => context.for_reset(format!(
-            "replace the member: 'etcdctl member remove {}', then run 'kubeadm reset' on node {}, and join it again",
-            context
+        _ => {
+            let id: String = context
                 .member_on(machine)
-                .map_or_else(|| "ID".to_owned(), |row| context.id_to_remove(row)),
-            machine.node
-        )),
+                .map_or_else(|| "ID".to_owned(), |row| context.id_to_remove(row));
+            context.for_kubeadm(context.change("replace the member", &["replace", &id, &machine.node]))
+        }
     };
     let is_uncertain = matches!(context.verdict, Verdict::Split | Verdict::Lost | Verdict::Unknown);
     let hint = match fix {
         // Any member can tell another one that it was removed.
-        Fix::Join if is_uncertain || context.is_listed(machine) => context.for_kubeadm(COMPARE),
-        Fix::Join => context.for_reset(format!(
-            "on node {}, run 'kubeadm reset', then join it again as a control plane node",
-            machine.node
-        )),
+        Fix::Join if is_uncertain || context.is_listed(machine) => context.rejoin(COMPARE, &machine.node),
+        Fix::Join => context.for_kubeadm(context.change("add it again", &["add", &machine.node])),
         Fix::Other(hint) => hint.replace("NODE", &machine.node),
         Fix::Manifest(hint) => context.for_kubeadm(hint.replace("NODE", &machine.node)),
         Fix::Replace => replace(),
@@ -168,10 +171,17 @@ fn last(machine: &Machine, local: &Local) -> Reason {
     match local.fatal_line() {
         Some(line) => (
             format!(": {}", short(&message(line))),
-            on_node(machine, "crictl logs $(crictl ps -aq --name etcd | head -n 1)"),
+            on_node(machine, "tail /var/log/pods/kube-system_etcd-*/etcd/*.log"),
         ),
         None => (
-            format!(", although its manifest is in {MANIFESTS}"),
+            local
+                .control_plane
+                .errors
+                .get("etcd")
+                .filter(|error| !error.is_empty())
+                .map_or(format!(", although its manifest is in {MANIFESTS}"), |error| {
+                    format!(": {error}")
+                }),
             on_node(machine, "journalctl -u kubelet -n 50"),
         ),
     }
@@ -234,10 +244,7 @@ mod tests {
             Level::Warn,
             "etcd does not run on node cp3: its write-ahead log is damaged: discovery failed: walpb: crc mismatch"
                 .to_owned(),
-            Some(
-                "replace the member: 'etcdctl member remove 3', then run 'kubeadm reset' on node cp3, and join it again"
-                    .to_owned(),
-            ),
+            Some("replace the member: 'kubectl etcd-status replace 3 cp3'".to_owned()),
         );
         assert_eq!(found(crashed(&["old", damaged, "goroutine 1"])), [wanted]);
         let panic =
@@ -251,8 +258,7 @@ mod tests {
             hint.as_deref(),
             Some(
                 "on node cp3, as root: 'findmnt -T /var/lib/etcd' shows the disk of the data directory; if it is the wrong \
-                 one, run 'mount -a'; otherwise replace the member: 'etcdctl member remove 3', then run 'kubeadm reset' on \
-                 node cp3, and join it again"
+                 one, run 'mount -a'; otherwise replace the member: 'kubectl etcd-status replace 3 cp3'"
             )
         );
         // A running member that does not work.
@@ -279,7 +285,7 @@ mod tests {
         three.list.remove(Id(3));
         three.facts.machines = vec![machine(3, Ok(crashed(&[removed])))];
         let hint = three.findings("L1").pop().and_then(|found| found.hint);
-        assert!(hint.is_some_and(|hint| hint.starts_with("on node cp3, run 'kubeadm reset'")));
+        assert!(hint.is_some_and(|hint| hint.starts_with("add it again: 'kubectl etcd-status add cp3'")));
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! M12, M13, and M3 and M4 by SSH: nodes on which the kubelet cannot start etcd, because its manifest is missing.
 
-use upkeep::ui::{command, quoted};
+use upkeep::ui::command;
 
 use super::{
     super::{
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     decide::{advice, own_command},
-    facts::{Layout, Local, MANIFESTS, Machine, Manifest, STATIC_PODS},
+    facts::{Layout, Local, MANIFESTS, Machine, STATIC_PODS},
 };
 
 /// M12: etcd does not run, because its manifest was moved or deleted.
@@ -49,24 +49,22 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 format!("{MANIFESTS}/etcd.yaml is not a valid manifest"),
                 format!("correct it; on node {node}, as root: 'journalctl -u kubelet -n 50' shows the error"),
             ),
-            Some(copy) => {
-                let kubelet = match local.kubelet.as_str() {
-                    "inactive" => "; then start the kubelet: 'systemctl start kubelet'",
-                    _ => "",
-                };
-                let hint = match quoted(&copy.path) == copy.path {
-                    true => format!("on node {node}, as root: '{}'{kubelet}", put_back(local, copy)),
-                    // Quotes inside of quotes are easy to copy in a wrong way.
-                    false => format!("on node {node}, move it back{kubelet}"),
-                };
-                (
-                    format!(
-                        "its static pod manifest is not in {MANIFESTS}, but in {}",
-                        copy.folder()
+            Some(copy) => (
+                format!(
+                    "its static pod manifest is not in {MANIFESTS}, but in {}",
+                    copy.folder()
+                ),
+                match copy.is_outdated() {
+                    true => format!(
+                        "that copy is from before an upgrade: correct its image, and move it back on node {node}"
                     ),
-                    hint,
-                )
-            }
+                    false => format!("move it back: '{}'", own_command(&["recover"])),
+                },
+            ),
+            None if local.has_data() && local.layout() != Layout::Kubeadm => (
+                "it has data, but no manifest or service".to_owned(),
+                advice::logs(local.layout()),
+            ),
             None if local.has_data() => (
                 "it has no static pod manifest".to_owned(),
                 format!(
@@ -99,32 +97,13 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-/// The command that moves a manifest back, with those of the other static pods that were moved with it.
-fn put_back(local: &Local, copy: &Manifest) -> String {
-    let folder = copy.folder();
-    let Some(current) = local.folders.get(MANIFESTS) else {
-        return match folder.starts_with(MANIFESTS) {
-            true => command("mv", [folder, MANIFESTS]),
-            false => format!("mkdir {MANIFESTS}; {}", command("mv", [copy.path.as_str(), MANIFESTS])),
-        };
-    };
-    let is_moved = |name: &&str| {
-        let moved = local.folders.get(folder);
-        moved.is_some_and(|moved| moved.entries.contains_key(*name)) && !current.entries.contains_key(*name)
-    };
-    let with_it = STATIC_PODS.iter().skip(1).copied().filter(is_moved);
-    let paths: Vec<String> = std::iter::once(STATIC_PODS[0])
-        .chain(with_it)
-        .map(|name| format!("{folder}/{name}"))
-        .collect();
-    command("mv", paths.iter().map(String::as_str).chain([MANIFESTS]))
-}
-
 /// Nodes with neither the manifest nor the data of a member.
 fn empty_nodes<'a>(context: &Context<'a>) -> impl Iterator<Item = (&'a Machine, &'a Local)> {
     // Other installers can have their files elsewhere.
-    let is_kubeadm = context.facts.layout() == Layout::Kubeadm;
-    let is_empty = move |local: &Local| is_kubeadm && local.manifests.is_empty() && !local.has_data();
+    let is_kubeadm = context.facts.is_stacked();
+    let is_empty = move |local: &Local| {
+        is_kubeadm && local.installer == Layout::Unknown && local.manifests.is_empty() && !local.has_data()
+    };
     context.stopped().filter(move |(_, local)| is_empty(local))
 }
 
@@ -147,12 +126,12 @@ pub fn empty(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 );
                 let hint = match context.verdict {
                     Verdict::Lost => remove(context, row),
-                    _ => format!(
-                        "if that node has its data in no other folder and on no unmounted disk, remove the member: 'etcdctl member remove {}'",
-                        context.id_to_remove(row)
+                    _ => context.change(
+                        "if that node has its data in no other folder and on no unmounted disk, remove the member",
+                        &["remove", &context.id_to_remove(row)],
                     ),
                 };
-                findings.push(Finding::new("M3", Level::Warn, evidence).hint(context.for_members(hint)));
+                findings.push(Finding::new("M3", Level::Warn, evidence).hint(hint));
             }
             // With the API server, the other check of M4 compares all nodes.
             None if context.facts.kubernetes.is_none()
@@ -161,12 +140,10 @@ pub fn empty(context: &Context<'_>, findings: &mut Vec<Finding>) {
             {
                 let evidence = format!("control plane node {node} has no etcd member: its join did not finish");
                 let hint = match context.verdict {
-                    Verdict::Lost => {
-                        "start the other members first, because a join needs a quorum; then run 'kubeadm reset' on that node, and join it again"
-                    }
-                    _ => "on that node, run 'kubeadm reset', then join it again as a control plane node",
+                    Verdict::Lost => "start the other members first, because a join needs a quorum; then join it again",
+                    _ => "join it again",
                 };
-                findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.for_reset(hint)));
+                findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.rejoin(hint, node)));
             }
             None => {}
         }
@@ -211,33 +188,7 @@ mod tests {
             "etcd does not run on node cp2: its static pod manifest is not in /etc/kubernetes/manifests, but in \
              /etc/kubernetes/manifests-20230310"
         );
-        assert_eq!(
-            hint(moved()),
-            "on node cp2, as root: 'mv /etc/kubernetes/manifests-20230310 /etc/kubernetes/manifests'"
-        );
-    }
-
-    #[test]
-    fn m12_only_some_files_were_moved() {
-        let mut local = moved();
-        local
-            .folders
-            .insert(MANIFESTS.to_owned(), folder(&["kube-scheduler.yaml"]));
-        let files = folder(&["etcd.yaml", "kube-apiserver.yaml", "kube-scheduler.yaml", "x.yaml"]);
-        local.folders.insert(ASIDE.to_owned(), files);
-        local.kubelet = "inactive".to_owned();
-        assert_eq!(
-            hint(local),
-            "on node cp2, as root: 'mv /etc/kubernetes/manifests-20230310/etcd.yaml \
-             /etc/kubernetes/manifests-20230310/kube-apiserver.yaml /etc/kubernetes/manifests'; then start the kubelet: \
-             'systemctl start kubelet'"
-        );
-        // A folder for other things stays where it is.
-        let mut local = moved();
-        local.manifests = vec![manifest("/root/etcd.yaml")];
-        assert!(
-            hint(local).contains("'mkdir /etc/kubernetes/manifests; mv /root/etcd.yaml /etc/kubernetes/manifests'")
-        );
+        assert_eq!(hint(moved()), "move it back: 'kubectl etcd-status recover'");
     }
 
     #[test]
@@ -249,17 +200,10 @@ mod tests {
         assert_eq!(
             hint(local.clone()),
             "on node cp2, as root: 'findmnt -T /var/lib/etcd' shows the disk of the data directory; if it is the wrong one, \
-             run 'mount -a'; then on node cp2, as root: 'mv /etc/kubernetes/manifests-20230310 /etc/kubernetes/manifests'"
+             run 'mount -a'; then move it back: 'kubectl etcd-status recover'"
         );
         local.folders.insert("/var/lib/etcd".to_owned(), folder(&["member"]));
         assert_eq!(hint(local), hint(moved()));
-    }
-
-    #[test]
-    fn m12_a_command_has_no_text_that_a_shell_interprets() {
-        let mut local = moved();
-        local.manifests = vec![manifest("/etc/kubernetes/$(id)/etcd.yaml")];
-        assert_eq!(hint(local), "on node cp2, move it back");
     }
 
     #[test]
@@ -296,7 +240,13 @@ mod tests {
                 .evidence
                 .starts_with("node cp3 has neither the data nor the manifest of member cp3")
         );
-        assert!(found[0].hint.as_ref().unwrap().ends_with("'etcdctl member remove 3'"));
+        assert!(
+            found[0]
+                .hint
+                .as_ref()
+                .unwrap()
+                .ends_with("'kubectl etcd-status remove 3'")
+        );
     }
 
     #[test]

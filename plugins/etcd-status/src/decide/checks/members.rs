@@ -25,7 +25,7 @@ pub fn unstarted(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let evidence = format!("member {id} was added with peer URL {urls}, but never started: {effect}");
         let hint = match context.verdict {
             Verdict::Lost => "start it: without a quorum, etcd cannot remove it".to_owned(),
-            _ => context.for_members(format!("start it, or remove it: 'etcdctl member remove {id}'")),
+            _ => context.change("start it, or remove it", &["remove", &id.to_string()]),
         };
         findings.push(Finding::new("M1", level, evidence).hint(hint));
     }
@@ -45,7 +45,7 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
             (State::Learner, Some(0)) => (
                 Level::Info,
                 format!("learner {name} has all data"),
-                context.for_members(format!("promote it: 'etcdctl member promote {}'", row.member.id)),
+                context.change("promote it", &["promote", &row.member.id.to_string()]),
             ),
             (State::Learner, Some(lag)) => (
                 Level::Warn,
@@ -55,10 +55,10 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
             (State::Learner, None) => (
                 Level::Info,
                 format!("{name} is a learner"),
-                context.for_members(format!(
-                    "promote it when it has all data: 'etcdctl member promote {}'",
-                    row.member.id
-                )),
+                context.change(
+                    "promote it when it has all data",
+                    &["promote", &row.member.id.to_string()],
+                ),
             ),
             _ => (
                 Level::Warn,
@@ -71,11 +71,10 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 const CLIENT_URL: &str = "set --advertise-client-urls of each member to an address that clients can reach";
-const PEER_URL: &str = "correct it: 'etcdctl member update ID --peer-urls=https://HOST:2380'";
 
 /// M5: a name or a URL of several members.
 pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let peer_url: &str = &context.for_members(PEER_URL);
+    let peer_url: &str = &context.change("correct it", &["update", "MEMBER", "https://HOST:2380"]);
     let mut of: BTreeMap<(&str, String, &str), Vec<String>> = BTreeMap::new();
     for row in &context.rows.members {
         let member = &row.member;
@@ -98,7 +97,7 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// M5, too: a URL that works only on the machine of the member.
 pub fn loopback(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let peer_url: &str = &context.for_members(PEER_URL);
+    let peer_url: &str = &context.change("correct it", &["update", "MEMBER", "https://HOST:2380"]);
     // Clients can be on the machine of a single member, but no second member can join it.
     let skipped = usize::from(context.rows.members.len() < 2);
     for row in &context.rows.members {
@@ -127,10 +126,10 @@ pub fn ports(context: &Context<'_>, findings: &mut Vec<Finding>) {
             }
             let evidence = format!("the peer URL {url} of {} has the client port", member.title());
             let base = base.filter(|base| is_plain(base)).unwrap_or("https://HOST");
-            let hint = context.for_members(format!(
-                "members connect to each other on port 2380: 'etcdctl member update {} --peer-urls={base}:2380'",
-                member.id
-            ));
+            let hint = context.change(
+                "members connect to each other on port 2380",
+                &["update", &member.id.to_string(), &format!("{base}:2380")],
+            );
             findings.push(Finding::new("M6", Level::Warn, evidence).hint(hint));
         }
     }
@@ -195,7 +194,7 @@ mod tests {
         let diagnosis = decide(&three.facts);
         assert_eq!(diagnosis.cluster, Some(Id(8)));
         let hints = diagnosis.findings.iter().filter_map(|finding| finding.hint.as_deref());
-        let hints: Vec<&str> = hints.filter(|hint| hint.contains("member remove 1'")).collect();
+        let hints: Vec<&str> = hints.filter(|hint| hint.contains("remove 1'")).collect();
         assert!(hints.is_empty(), "{hints:?}");
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::tls::Shown;
+use upkeep::{tls::Shown, ui::list};
 
 use super::{
     super::{
@@ -12,15 +12,14 @@ use super::{
     Context,
     certificates::date,
 };
-use crate::facts::Local;
+use crate::facts::{
+    Local,
+    control_plane::{KUBELET, LEAVES},
+};
 
 const FOLDER: &str = "/etc/kubernetes/pki/etcd";
-const RENEW: &str = "on these nodes, run 'kubeadm certs renew all', then restart the static pods of the control plane";
-
-/// How to replace a certificate for the other members.
-fn replace(node: &str) -> String {
-    format!("on node {node}, delete {FOLDER}/peer.crt and peer.key, then run 'kubeadm init phase certs etcd-peer'")
-}
+/// In seconds.
+const SOON: i64 = 30 * 86_400;
 
 /// The certificates in a file that a flag names.
 fn file<'a>(local: &'a Local, flag: &str, usual: &str) -> &'a [Shown] {
@@ -34,37 +33,63 @@ fn peer(local: &Local) -> Option<&Shown> {
     file(local, "peer-cert-file", "peer.crt").first()
 }
 
-/// C1: a certificate that has expired. Open connections continue, so it can stay unnoticed until a restart.
+/// C1 and C2: certificates of kubeadm that have expired, or soon will. Open connections continue until a restart.
 pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let now = context.facts.began.as_second();
-    let mut of: BTreeMap<&str, (i64, Vec<&str>)> = BTreeMap::new();
+    type Due<'a> = (i64, &'a str, &'a str);
+    let mut of: BTreeMap<(bool, bool), Vec<Due<'_>>> = BTreeMap::new();
     for (machine, local) in context.read() {
-        let client_file = "/etc/kubernetes/pki/etcd/healthcheck-client.crt";
-        let client = local.certificates.get(client_file);
-        let all = [
+        let leaves = LEAVES.iter().map(|leaf| {
             (
-                local
-                    .flag("peer-cert-file")
-                    .unwrap_or("/etc/kubernetes/pki/etcd/peer.crt"),
-                peer(local),
-            ),
-            (client_file, client.and_then(|all| all.first())),
-        ];
-        for (name, certificate) in all {
-            if let Some(certificate) = certificate.filter(|certificate| certificate.not_after < now) {
-                let (first, nodes) = of.entry(name).or_insert((certificate.not_after, Vec::new()));
-                *first = certificate.not_after.min(*first);
-                nodes.push(&machine.node);
+                false,
+                leaf.name,
+                if leaf.name == "etcd-peer" {
+                    peer(local)
+                } else {
+                    local.certificate(leaf.file)
+                },
+            )
+        });
+        for (is_ca, name, certificate) in
+            leaves.chain(LEAVES.iter().map(|leaf| (true, leaf.ca, local.certificate(leaf.ca))))
+        {
+            // A kubelet renews its own before the last tenth of its life.
+            let is_due = |own: &&Shown| {
+                own.not_after
+                    < now
+                        + if name == KUBELET {
+                            SOON.min((own.not_after - own.not_before).max(0) / 10)
+                        } else {
+                            SOON
+                        }
+            };
+            if let Some(own) = certificate.filter(is_due) {
+                of.entry((is_ca, own.not_after < now))
+                    .or_default()
+                    .push((own.not_after, name, &machine.node));
             }
         }
     }
-    for (name, (first, nodes)) in of {
+    for ((is_ca, has_expired), all) in of {
+        let (names, nodes): (BTreeSet<&str>, BTreeSet<&str>) = all.iter().map(|(_, name, node)| (*name, *node)).unzip();
+        let (id, verb) = if has_expired {
+            ("C1", "have expired")
+        } else {
+            ("C2", "expire")
+        };
+        let first: String = date(all.iter().map(|(end, ..)| *end).min().unwrap_or_default());
         let evidence = format!(
-            "the certificate {name} has expired on {}, first on {}: new connections fail",
-            nodes.join(", "),
-            date(first)
+            "certificates {verb} on {}, the first on {first}: {}",
+            list(nodes, 7),
+            list(names, LEAVES.len())
         );
-        findings.push(Finding::new("C1", Level::Warn, evidence).hint(context.for_certificates(RENEW)));
+        let hint = if is_ca {
+            "no command replaces a CA: follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/"
+                .to_owned()
+        } else {
+            context.issue(has_expired)
+        };
+        findings.push(Finding::new(id, Level::Warn, evidence).hint(hint));
     }
 }
 
@@ -90,14 +115,14 @@ pub fn copied(context: &Context<'_>, findings: &mut Vec<Finding>) {
                     "the peer certificate of node {node} was copied from node {}: other members reject it",
                     other.node
                 );
-                Finding::new("C4", Level::Warn, evidence).hint(context.for_certificates(replace(node)))
+                Finding::new("C4", Level::Warn, evidence).hint(context.issue(true))
             }
             None => {
                 let evidence = format!(
                     "the peer certificate of node {node} is not valid for {}: other members reject it",
                     wrong.join(", ")
                 );
-                Finding::new("C3", Level::Warn, evidence).hint(context.for_certificates(replace(node)))
+                Finding::new("C3", Level::Warn, evidence).hint(context.issue(true))
             }
         });
     }
@@ -132,9 +157,10 @@ pub fn authorities(context: &Context<'_>, findings: &mut Vec<Finding>) {
     );
     let hint = match most.len() > second.len() {
         true => context.for_certificates(format!(
-            "on {}, replace ca.crt and ca.key in {FOLDER} by those of {}, delete the other files there, then run 'kubeadm init phase certs' for etcd-server, etcd-peer and etcd-healthcheck-client",
+            "on {}, replace ca.crt and ca.key in {FOLDER} by those of {}, then {}",
             names[1..].join(", "),
-            names[0]
+            names[0],
+            context.issue(false)
         )),
         false => "find the CA that signed the certificates of the members with the current data".to_owned(),
     };
@@ -187,7 +213,7 @@ mod tests {
             copied[0].evidence,
             "the peer certificate of node cp3 was copied from node cp1: other members reject it"
         );
-        assert!(copied[0].hint.as_ref().unwrap().starts_with("on node cp3, delete "));
+        assert!(copied[0].hint.as_ref().unwrap().contains("etcd-status recover --sudo"));
         // Its origin is unknown.
         let wrong = found("C3", "peer.crt", &[&second]);
         assert_eq!(
@@ -232,8 +258,7 @@ mod tests {
         let expired = found("C1", "peer.crt", &[&old, &valid]);
         assert_eq!(
             expired[0].evidence,
-            "the certificate /etc/kubernetes/pki/etcd/peer.crt has expired on cp1, first on 2023-11-14 22:13 UTC: new \
-             connections fail"
+            "certificates have expired on cp1, the first on 2023-11-14 22:13 UTC: etcd-peer"
         );
         assert_eq!(found("C1", "peer.crt", &[&valid]), []);
     }

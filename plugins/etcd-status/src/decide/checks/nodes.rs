@@ -82,16 +82,16 @@ pub fn is_gone(context: &Context<'_>, row: &Row) -> bool {
 /// How to remove a member for good.
 pub fn remove(context: &Context<'_>, row: &Row) -> String {
     let id = context.id_to_remove(row);
-    context.for_members(match context.verdict {
-        Verdict::Lost => {
-            format!("start the other members first, because etcd needs a quorum for this: 'etcdctl member remove {id}'")
-        }
-        _ => format!("if its machine is permanently lost, remove the member: 'etcdctl member remove {id}'"),
-    })
+    let text = match context.verdict {
+        Verdict::Lost => "start the other members first, because etcd needs a quorum for this",
+        _ => "if its machine is permanently lost, remove the member",
+    };
+    context.change(text, &["remove", &id])
 }
 
 /// What to do with a node that may still have a member. The member list of one member is no reason to delete data.
-pub const COMPARE: &str = "keep its data: first compare 'etcdctl member list' on each member; only if none lists this node, reset it and join it again";
+pub const COMPARE: &str =
+    "keep its data: first compare the member list of each member (M7); only if none lists this node, join it again";
 
 /// M4: a control plane node without a member.
 pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -120,9 +120,9 @@ pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let evidence = format!("control plane node {} has no etcd member", node.name);
             let hint = match has_pod(node) {
                 true => COMPARE,
-                false => "on that node, run 'kubeadm reset', then join it again as a control plane node",
+                false => "join it again",
             };
-            findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.for_reset(hint)));
+            findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.rejoin(hint, &node.name)));
         }
     }
 }
@@ -268,7 +268,11 @@ mod tests {
             three.findings("M4").pop().and_then(|found| found.hint)
         };
         assert_eq!(hint(&["cp1", "cp4"]).as_deref(), Some(COMPARE));
-        assert!(hint(&["cp1"]).unwrap().contains("'kubeadm reset'"));
+        assert!(
+            hint(&["cp1"])
+                .unwrap()
+                .starts_with("join it again: 'kubectl evacuate node/")
+        );
         // etcd does not run on control plane nodes.
         assert_eq!(hint(&["worker"]), None);
     }

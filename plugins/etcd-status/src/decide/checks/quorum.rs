@@ -7,13 +7,12 @@ use upkeep_etcd::quorum::{quorum, tolerance};
 use super::{
     super::{
         finding::{Finding, Level},
-        rows::{Row, State, is_plain},
+        rows::{Row, State},
         verdict::Verdict,
     },
     Context,
     nodes::is_gone,
 };
-use crate::facts::Layout;
 
 /// `cp1, cp2`.
 pub fn names<'a>(rows: impl IntoIterator<Item = &'a Row>) -> String {
@@ -37,8 +36,8 @@ pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let down = names(context.rows.voters().filter(silent));
     let mut hint = "do not add or remove members".to_owned();
     if let Some(row) = context.answering().next() {
-        let save = context.etcdctl_at(row, &format!("snapshot save {}", snapshot(context, row)));
-        hint += &format!("; save a snapshot of each member that answers: {save}");
+        let save = context.snapshot(&row.member.title());
+        hint += &format!("; save a snapshot of each member that answers: '{save}'");
     }
     if !down.is_empty() {
         evidence += &format!("; not answering: {down}");
@@ -52,9 +51,7 @@ pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let start = start(context.rows.voters().filter(can_start));
         hint = format!("{start}{}; {hint}", see(context));
     }
-    if !stopped.is_empty() && context.facts.layout() == Layout::Kubeadm {
-        hint += "; use --force-new-cluster only if too few of them can ever start again";
-    } else if context.facts.kubernetes.is_some() && context.facts.machines.is_empty() {
+    if context.facts.kubernetes.is_some() && context.facts.machines.is_empty() {
         hint += "; to see why they do not run, re-run with --ssh --sudo";
     }
     findings.push(Finding::new("Q1", Level::Crit, evidence).hint(hint));
@@ -75,18 +72,6 @@ fn see(context: &Context<'_>) -> String {
     match ids.is_empty() {
         true => String::new(),
         false => format!(" (see {})", ids.into_iter().collect::<Vec<_>>().join(" and ")),
-    }
-}
-
-/// The file of a snapshot. If etcdctl runs in a container, files outside of the data directory are lost with it.
-fn snapshot(context: &Context<'_>, row: &Row) -> String {
-    let credentials = &context.facts.credentials;
-    let is_outside = credentials.certificate.is_some() || !credentials.exports.is_empty();
-    let pod = row.pod.as_ref().filter(|_| !is_outside);
-    let folder = pod.and_then(|pod| pod.flag("data-dir"));
-    match folder.filter(|folder| is_plain(folder)) {
-        Some(folder) => format!("{}/FILE", folder.trim_end_matches('/')),
-        None => "FILE".to_owned(),
     }
 }
 
@@ -127,9 +112,10 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 _ => "ID".to_owned(),
             };
             let start = start(rows.iter().copied());
-            finding.hint(context.for_members(format!(
-                "{start}, or remove the failed member before you add a new one: 'etcdctl member remove {id}'"
-            )))
+            finding.hint(context.change(
+                &format!("{start}, or remove the failed member before you add a new one"),
+                &["remove", &id],
+            ))
         }
     });
 }

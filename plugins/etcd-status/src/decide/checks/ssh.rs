@@ -11,7 +11,7 @@ use super::{
     Context,
     nodes::is_gone,
 };
-use crate::facts::{Local, Machine, NOT_FORWARDED, Sample};
+use crate::facts::{Layout, Local, Machine, NOT_FORWARDED, Sample};
 
 /// W4: no login, no root, no connection to etcd, or a node that nobody named.
 pub fn access(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -57,9 +57,14 @@ fn problem(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<(S
     if pod.is_some() && samples().next().is_some() && samples().all(is_refused) {
         return Some((
             format!("etcd runs on node {node}, but the node forwards no connection to it"),
-            format!(
-                "if etcd has just started, re-run; otherwise set AllowTcpForwarding=yes in sshd_config of node {node}"
-            ),
+            match local.flag("listen-client-urls") {
+                None if local.layout() != Layout::Kubeadm => {
+                    "its client URL is unknown: use --endpoints, --cacert, --cert and --key".to_owned()
+                }
+                _ => format!(
+                    "if etcd has just started, re-run; otherwise set AllowTcpForwarding=yes in sshd_config of node {node}"
+                ),
+            },
         ));
     }
     let is_kubeadm = local.folders.contains_key("/etc/kubernetes/pki") || local.has_member();

@@ -10,15 +10,17 @@ use super::{
     },
     Context,
 };
+use crate::decide::own_command;
 
 /// A1: an active alarm.
 pub fn alarms(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let rows = &context.rows.members;
-    let revision = rows
+    let quota: String = rows
         .iter()
-        .filter_map(|row| row.revision)
-        .max()
-        .map_or_else(|| "REVISION".to_owned(), |revision| revision.to_string());
+        .filter_map(|row| row.quota)
+        .min()
+        .map(|quota| format!(" (now {})", bytes(quota)))
+        .unwrap_or_default();
     for (id, alarm) in &context.rows.alarms {
         let name = match rows.iter().find(|row| row.member.id == *id) {
             Some(row) => row.member.title(),
@@ -28,9 +30,10 @@ pub fn alarms(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let (evidence, hint) = match alarm {
             Alarm::NoSpace => (
                 format!("alarm NOSPACE on {name}: its database reached the quota, so etcd accepts no writes"),
-                // Without --physical, the defragmentation begins before the compaction has freed the space.
                 format!(
-                    "free space, then disarm: 'etcdctl compact {revision} --physical --command-timeout=10m; etcdctl defrag --cluster --command-timeout=10m; etcdctl alarm disarm'"
+                    "free space, then disarm: '{}'; that frees no live data: for these, see '{}', and delete objects or raise --quota-backend-bytes{quota}",
+                    own_command(&["recover"]),
+                    own_command(&["usage"])
                 ),
             ),
             Alarm::Corrupt => (
@@ -66,17 +69,20 @@ pub fn quota(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let in_use = row.db_in_use.unwrap_or(size).saturating_mul(100) / quota;
         findings.push(if in_use > 80 {
             let evidence = format!("{evidence}, and {in_use} % is live data: defragmentation does not help");
-            let hint =
-                "delete data that you do not need (events, old custom resources), or raise --quota-backend-bytes";
+            let hint = format!(
+                "delete data that you do not need ('{}' shows them), or raise --quota-backend-bytes",
+                own_command(&["usage"])
+            );
             Finding::new("D3", level.max(Level::Warn), evidence).hint(hint)
         } else {
-            let hint = format!(
-                "defragment one member at a time, the leader last: {}",
-                context.etcdctl_at(row, "defrag")
-            );
+            let hint = format!("defragment one member at a time, the leader last: {}", defrag(row));
             Finding::new("D1", level, evidence).hint(hint)
         });
     }
+}
+
+fn defrag(row: &Row) -> String {
+    format!("'{}'", own_command(&["defrag", &row.member.id.to_string()]))
 }
 
 /// Smaller databases need no defragmentation, in bytes.
@@ -100,7 +106,7 @@ pub fn fragmentation(context: &Context<'_>, findings: &mut Vec<Finding>) {
         );
         let hint = format!(
             "to return it to the disk: {}; {name} does not answer meanwhile",
-            context.etcdctl_at(row, "defrag")
+            defrag(row)
         );
         findings.push(Finding::new("D2", Level::Info, evidence).hint(hint));
     }
@@ -126,7 +132,7 @@ pub fn spread(context: &Context<'_>, findings: &mut Vec<Finding>) {
         bytes(least),
         small.member.title()
     );
-    let hint = format!("to shrink the larger one: {}", context.etcdctl_at(large, "defrag"));
+    let hint = format!("to shrink the larger one: {}", defrag(large));
     findings.push(Finding::new("D4", Level::Info, evidence).hint(hint));
 }
 

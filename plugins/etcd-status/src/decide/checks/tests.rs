@@ -311,7 +311,7 @@ fn v2_a_listed_member_that_raft_does_not_know() {
     three.stop(3);
     assert_eq!(
         three.findings("V2")[0].hint.as_deref(),
-        Some("remove it again: 'etcdctl member remove 3'")
+        Some("remove it again: 'kubectl etcd-status remove 3'")
     );
 }
 
@@ -344,7 +344,7 @@ fn an_unknown_installer_gets_no_advice_of_kubeadm() {
         three.metrics(1, "etcd_server_is_leader 1\n", Some("etcd_server_is_leader 1\n"));
         three.findings("L1").remove(0).hint.unwrap()
     };
-    assert!(hint(crate::facts::Layout::Kubeadm).contains("'kubeadm reset'"));
+    assert!(hint(crate::facts::Layout::Kubeadm).contains("etcd-status replace"));
     assert_eq!(
         hint(Default::default()),
         "keep its data, and read the log of etcd on that node"

@@ -1,5 +1,6 @@
 //! Reads control plane nodes by SSH, and queries etcd through them.
 
+pub mod queries;
 mod raw;
 mod script;
 mod tunnel;
@@ -65,13 +66,21 @@ async fn read(host: &Host, limit: Duration) -> Result<(Local, Option<Handshakes>
         }));
     }
     let mut local = raw.local(host.node(), host.address(), times);
-    let missing = raw.missing(&local);
-    // Without these files, the rest is still useful.
-    if !missing.is_empty()
-        && let Ok(output) = host.succeed(READ, &lines(&missing), limit).await
-    {
-        raw.extend(&output);
-        local = raw.local(host.node(), host.address(), times);
+    let mut asked: Vec<String> = Vec::new();
+    // A configuration file can name more files. Without these, the rest is still useful.
+    for _ in 0..2 {
+        let missing: Vec<String> = raw
+            .missing(&local)
+            .into_iter()
+            .filter(|path| !asked.contains(path))
+            .collect();
+        if !missing.is_empty()
+            && let Ok(output) = host.succeed(READ, &lines(&missing), limit).await
+        {
+            raw.extend(&output);
+            local = raw.local(host.node(), host.address(), times);
+        }
+        asked.extend(missing);
     }
     let handshakes = raw.handshakes(&local);
     Ok((local, handshakes))

@@ -1,17 +1,22 @@
 //! What the script printed about a node, including the key of a client certificate, and the facts in it.
 
-use std::{collections::BTreeMap, path::Path};
+mod manifest;
 
-use k8s_openapi::api::core::v1::{HostPathVolumeSource, VolumeMount};
-use serde::Deserialize;
+use std::collections::BTreeMap;
+
 use upkeep::machine::Machine;
 use upkeep::ssh::{Section, sections};
 use upkeep::tls::{Shown, Tls, Trust, identity, roots};
 use upkeep_etcd::client::Handshakes;
 
+use self::manifest::manifest;
 use super::script::{CLIENT, FILE, LOGS, OUTPUT, PATHS};
 use crate::{
-    facts::{Disk, Folder, INSTALLERS, Layout, Local, MANIFESTS, Manifest, Pod, RESTORE, flag},
+    facts::{
+        Disk, Folder, INSTALLERS, Layout, Local, Manifest, Pod, RESTORE,
+        control_plane::{COMPONENTS, ControlPlane, LEAVES},
+        flag,
+    },
     gather::config,
 };
 
@@ -36,6 +41,8 @@ pub struct Raw {
     processes: Vec<Vec<String>>,
     /// The server of k3s runs, which contains etcd.
     has_k3s: bool,
+    installer: Layout,
+    control_plane: ControlPlane,
     folders: BTreeMap<String, Folder>,
     files: BTreeMap<String, File>,
 }
@@ -58,6 +65,27 @@ impl Raw {
             let text = String::from_utf8_lossy(section.content);
             match section.kind.as_str() {
                 "k3s" => raw.has_k3s = true,
+                "installer" => {
+                    raw.installer = raw.installer.min(match section.name.as_str() {
+                        "rke2" => Layout::Rke2,
+                        "k3s" => Layout::K3s,
+                        _ => Layout::Systemd,
+                    })
+                }
+                "environment" => raw
+                    .processes
+                    .last_mut()
+                    .into_iter()
+                    .for_each(|flags| flags.extend(config::flags(&text).into_iter().take(FLAGS))),
+                "endpoint" => raw.control_plane.endpoint = text.into_owned(),
+                "started" => raw
+                    .control_plane
+                    .started
+                    .extend(text.parse().map(|time| (section.name, time))),
+                "stopped" => raw.control_plane.stopped.push((section.name, plain_error(&text))),
+                "error" => drop(raw.control_plane.errors.insert(section.name, plain_error(&text))),
+                // In kB: the memory that would be left.
+                "swap" => raw.control_plane.swap = Some(text.parse::<i64>().is_ok_and(|left| left > 200_000)),
                 "client" => raw.tool = text.into_owned(),
                 "clock" => raw.clocks.extend(text.parse::<i64>()),
                 // A process that has just ended has no command line.
@@ -108,10 +136,14 @@ impl Raw {
         let folder = local.manifests.first().map(Manifest::folder);
         wanted.extend(
             folder
-                .filter(|folder| !folder.starts_with("/etc/kubernetes/"))
+                .filter(|folder| !self.folders.contains_key(*folder))
                 .map(str::to_owned),
         );
-        wanted.extend(["trusted-ca-file", "peer-cert-file"].into_iter().filter_map(flag));
+        wanted.extend(
+            ["trusted-ca-file", "peer-cert-file", "config-file"]
+                .into_iter()
+                .filter_map(flag),
+        );
         if self.client_files(local).is_none() {
             wanted.extend(["cert-file", "key-file"].into_iter().filter_map(flag));
         }
@@ -145,8 +177,7 @@ impl Raw {
 
     /// The facts, without the key. `sent` and `received` are the times around the run, in milliseconds since 1970.
     pub fn local(&self, node: &str, address: &str, (sent, received): (i64, i64)) -> Local {
-        let mut manifests: Vec<Manifest> = self.files.iter().filter_map(manifest).collect();
-        manifests.sort_by_key(Manifest::rank);
+        let manifests: Vec<Manifest> = self.manifests("etcd");
         let command = self.processes.first().or(manifests.first().map(|first| &first.command));
         let settings = self.settings(command);
         let is_embedded = self.has_k3s && settings.as_ref().is_some_and(|(layout, _)| *layout == Layout::K3s);
@@ -179,6 +210,8 @@ impl Raw {
                 .map(|file| serde_json::from_slice(&file.content).unwrap_or_default()),
             pod,
             manifests,
+            installer: self.installer,
+            control_plane: self.control_plane(),
             folders: self.folders.clone(),
             certificates: certificates.map(|(path, all)| (path.clone(), all)).collect(),
             log: self.log(),
@@ -194,6 +227,28 @@ impl Raw {
         }
     }
 
+    /// Within the same second, `mv manifests old` has put the later one inside the other.
+    fn manifests(&self, name: &str) -> Vec<Manifest> {
+        let mut all: Vec<Manifest> = self.files.iter().filter_map(|file| manifest(name, file)).collect();
+        all.sort_by_key(|manifest| (manifest.rank(), !manifest.folder().ends_with("/manifests")));
+        all
+    }
+
+    fn control_plane(&self) -> ControlPlane {
+        let written = LEAVES.iter().filter_map(|leaf| {
+            Some((
+                leaf.file,
+                self.files.get(&format!("/etc/kubernetes/{}", leaf.file))?.modified,
+            ))
+        });
+        ControlPlane {
+            manifests: COMPONENTS.map(|name| (name, self.manifests(name))).into(),
+            written: written.collect(),
+            now: self.clocks.last().copied().unwrap_or_default(),
+            ..self.control_plane.clone()
+        }
+    }
+
     /// The installer and the flags of the member. A command line with a data directory needs no file, which may be old.
     fn settings(&self, command: Option<&Vec<String>>) -> Option<(Layout, Vec<String>)> {
         let needs_file = command.is_none_or(|command| flag(command, "data-dir").is_none());
@@ -202,7 +257,13 @@ impl Raw {
             flags.extend(command.into_iter().flatten().cloned());
             Some((installer.layout, flags))
         });
-        by_file.or_else(|| command.map(|command| (Layout::of_paths(command), command.clone())))
+        by_file.or_else(|| {
+            let mut flags: Vec<String> = command?.clone();
+            if let Some(file) = flag(&flags, "config-file").and_then(|path| self.files.get(path)) {
+                flags.extend(config::flags(&String::from_utf8_lossy(&file.content)));
+            }
+            Some((Layout::of_paths(&flags), flags))
+        })
     }
 
     /// The end of the latest log, without the time and the stream that the container runtime adds to each line.
@@ -242,76 +303,18 @@ fn log_line(line: &str) -> (Option<String>, bool) {
     (words.next().map(str::to_owned), is_part)
 }
 
-/// The part of a manifest that matters here.
-#[derive(Deserialize)]
-struct StaticPod {
-    #[serde(default)]
-    metadata: Metadata,
-    spec: Spec,
-}
-
-#[derive(Default, Deserialize)]
-struct Metadata {
-    name: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct Volume {
-    name: String,
-    #[serde(rename = "hostPath")]
-    host_path: Option<HostPathVolumeSource>,
-}
-
-#[derive(Deserialize)]
-struct Spec {
-    containers: Vec<Container>,
-    #[serde(default)]
-    volumes: Vec<Volume>,
-}
-
-#[derive(Deserialize)]
-struct Container {
-    #[serde(default)]
-    command: Vec<String>,
-    #[serde(default)]
-    args: Vec<String>,
-    #[serde(default, rename = "volumeMounts")]
-    mounts: Vec<VolumeMount>,
-}
-
-/// A manifest of etcd.
-fn manifest((path, file): (&String, &File)) -> Option<Manifest> {
-    // The kubelet reads all files in its folder, whatever their names are.
-    let is_usual = path.ends_with("/etcd.yaml");
-    if !is_usual && !path.starts_with(MANIFESTS) {
-        return None;
-    }
-    let text = String::from_utf8_lossy(&file.content);
-    let pod: StaticPod = serde_yaml::from_str(&text).ok()?;
-    if !is_usual && pod.metadata.name.as_deref() != Some("etcd") {
-        return None;
-    }
-    let container = pod.spec.containers.into_iter().next()?;
-    let command: Vec<String> = container.command.into_iter().chain(container.args).collect();
-    let data = flag(&command, "data-dir").unwrap_or_default();
-    let has_mapped_data = container
-        .mounts
-        .iter()
-        .filter(|mount| Path::new(data).starts_with(&mount.mount_path))
-        .any(|mount| {
-            let volume = pod.spec.volumes.iter().find(|volume| volume.name == mount.name);
-            volume
-                .and_then(|volume| volume.host_path.as_ref())
-                .is_none_or(|host| Path::new(&host.path) != Path::new(&mount.mount_path))
-        });
-    // With aliases, a small file can have a command of many megabytes.
-    let length: usize = command.iter().map(String::len).sum();
-    (length <= FILE).then(|| Manifest {
-        path: path.clone(),
-        modified: file.modified,
-        command,
-        has_mapped_data,
-    })
+/// A line of a journal or of the log of a container, without the prefixes of the runtime and of klog.
+fn plain_error(line: &str) -> String {
+    let inner: Option<String> = log_line(line)
+        .0
+        .filter(|_| line.starts_with('{') || line.contains(" stderr "));
+    let line: &str = inner.as_deref().unwrap_or(line);
+    line.split_once("] ")
+        .filter(|(prefix, _)| prefix.contains(".go:"))
+        .map_or(line, |(_, text)| text)
+        .chars()
+        .take(300)
+        .collect()
 }
 
 /// The names and sizes in the output of `ls -ln`.

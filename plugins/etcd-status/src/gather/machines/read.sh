@@ -14,10 +14,12 @@ for comm in /proc/[0-9]*/comm; do
 		case "$(stat -c %u "$process") $(readlink "$process/ns/net") $(readlink "$process/exe")" in
 		"0  " | "0 $net "*/etcd* | "$data  " | "$data $net "*/etcd*)
 			section process '' "$(tr '\0' '\n' <"$process/cmdline")"
+			section environment '' "$(tr '\0' '\n' <"$process/environ" | grep ^ETCD_)"
 			;;
 		esac
 	fi
 done 2>/dev/null
+control_plane
 IFS=
 while read -r pattern; do
 	for path in $pattern; do

@@ -14,7 +14,11 @@ use crate::facts::{INSTALLERS, RESTORE};
 /// network of the node, and belongs to root or to the owner of its data. A link with the name `etcd` can start any program
 /// of root, such as `su`, so the name of the file counts as well. Only root can read the links of such processes. A manifest
 /// counts only if root owns it and its folder. Names with a line break would look like other sections.
-pub const READ: Script = Script::on_node(include_str!("read.sh"));
+pub const READ: Script = Script::on_node(concat!(
+    include_str!("processes.sh"),
+    include_str!("control_plane.sh"),
+    include_str!("read.sh")
+));
 
 /// The script returns the end of each file, up to this number of bytes.
 pub const FILE: usize = 32_768;
@@ -31,8 +35,8 @@ pub const CLIENT: [&str; 3] = [
 /// The log of etcd, one file for each start.
 pub const LOGS: &str = "/var/log/pods/kube-system_etcd-";
 
-/// The settings of other installers, the files and folders of kubeadm, and where people put manifests to stop etcd.
-pub const PATHS: [&str; 23] = [
+/// The settings of other installers, and the files and folders of kubeadm.
+pub const PATHS: [&str; 17] = [
     INSTALLERS[0].config,
     INSTALLERS[1].config,
     INSTALLERS[2].config,
@@ -40,14 +44,8 @@ pub const PATHS: [&str; 23] = [
     "/etc/kubernetes/manifests/*",
     "/etc/kubernetes/pki/etcd",
     "/etc/kubernetes/pki/etcd/server.crt",
-    "/etc/kubernetes/pki/apiserver-etcd-client.crt",
+    "/etc/kubernetes/pki/*.crt",
     "/etc/kubernetes/*/",
-    "/etc/kubernetes/etcd.yaml",
-    "/etc/kubernetes/*/etcd.yaml",
-    "/etc/kubernetes/tmp/*/etcd.yaml",
-    "/root/etcd.yaml",
-    "/root/*/etcd.yaml",
-    "/tmp/etcd.yaml",
     CLIENT[0],
     CLIENT[1],
     CLIENT[2],
@@ -122,7 +120,7 @@ mod tests {
         let kinds: Vec<&str> = kinds
             .into_iter()
             .skip_while(|kind| *kind != "client")
-            .filter(|kind| *kind != "process")
+            .filter(|kind| !["process", "environment", "installer"].contains(kind))
             .collect();
         assert_eq!(kinds, ["client", "folder", "disk", "file", "clock"]);
         let file = all.iter().find(|section| section.kind == "file").unwrap();

@@ -4,6 +4,7 @@ use upkeep_etcd::metrics::Alarm;
 
 use super::*;
 use crate::facts::{Layout, Local, Manifest};
+use upkeep::tls::Shown;
 
 /// Three members, of which cp3 does not run, after changes that are named by words.
 fn changed(words: &str) -> Cluster {
@@ -29,7 +30,9 @@ fn changed(words: &str) -> Cluster {
             "outdated" => manifest.path = "/etc/kubernetes/tmp/old/etcd.yaml".to_owned(),
             "forced" => manifest.command.push("--force-new-cluster".to_owned()),
             "no-data" => local.folders.clear(),
-            "inactive" => local.kubelet = word.to_owned(),
+            "swap" | "full-swap" => local.control_plane.swap = Some(word == "swap"),
+            "docker" => local.control_plane.stopped.push((word.to_owned(), String::new())),
+            "inactive" | "failed" => local.kubelet = word.to_owned(),
             "restoring" => local.restore = Some(Default::default()),
             "unstarted" => cluster.members[2].member.name.clear(),
             "removed" => cluster.members.truncate(2),
@@ -56,6 +59,10 @@ fn each_state_has_its_repair() {
         ("moved", "[move-manifests wait test-write]"),
         ("moved lost", "[move-manifests wait test-write]"),
         ("moved inactive", "[move-manifests start-kubelet wait test-write]"),
+        ("failed", "[start-kubelet wait test-write]"),
+        ("swap", "[swap-off start-kubelet wait test-write]"),
+        ("full-swap failed", "[wait]"),
+        ("docker failed", "[start-runtime start-kubelet wait test-write]"),
         ("unstarted", "[remove test-write]"),
         ("outdated", "[]"),
         ("moved forced", "[]"),
@@ -72,4 +79,44 @@ fn each_state_has_its_repair() {
             plan(&Goal::Recover, &changed(words), &History::default()).map_or_else(|error| error.to_string(), kinds);
         assert!(seen.contains(wanted), "{words}: {seen}");
     }
+}
+
+#[test]
+fn only_a_valid_ca_with_its_key_issues_certificates() -> Result<()> {
+    for (ca_ends, key, wanted) in [
+        (1, "ca.key", "issue-certificate"),
+        (-1, "ca.key", "has expired"),
+        (1, "", "is external"),
+    ] {
+        let mut cluster: Cluster = changed("");
+        let local: &mut Local = &mut cluster.nodes[0].local;
+        for (file, not_after) in [("pki/ca.crt", ca_ends), ("admin.conf", -1)] {
+            let shown = Shown {
+                subject: String::new(),
+                not_before: -9,
+                not_after,
+                key: Vec::new(),
+                names: Vec::new(),
+                der: Vec::new(),
+            };
+            local
+                .certificates
+                .insert(format!("/etc/kubernetes/{file}"), vec![shown]);
+        }
+        local
+            .folders
+            .entry("/etc/kubernetes/pki".to_owned())
+            .or_default()
+            .entries
+            .insert(key.to_owned(), 1);
+        let plan: Plan = plan(&Goal::Recover, &cluster, &History::default())?;
+        assert!(
+            plan.left
+                .first()
+                .map_or(plan.steps[0].kind(), String::as_str)
+                .contains(wanted),
+            "{plan:?}"
+        );
+    }
+    Ok(())
 }

@@ -143,7 +143,7 @@ fn added(topology: &mut Topology, rest: &[&str]) -> Result<Planned> {
         _ => "the new voter counts at once, and is down until it starts",
     };
     let note = match unreachable(topology) {
-        Some((member, url)) => format!("{name} cannot reach {member} at {url}: first run 'etcdctl member update'"),
+        Some((member, url)) => format!("{name} cannot reach {member} at {url}: first run 'kubectl etcd-status update'"),
         None => note.to_owned(),
     };
     Ok(Planned {

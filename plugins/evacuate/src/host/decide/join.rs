@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use upkeep::{Result, ui::rerun};
+use upkeep::{
+    Result,
+    ui::{list, rerun},
+};
 
 use super::{CHOOSE_RUNTIME, Case, Next, Skip, Step, chosen, skipped};
 use crate::{
@@ -52,12 +55,26 @@ pub fn shared_files(donor: &Machine, has_own_etcd: bool) -> Vec<&str> {
         .collect()
 }
 
-/// What a reset deletes and a join does not create: kube-vip, an encryption configuration.
+/// Whether a join creates this file below `/etc/kubernetes`.
+pub fn is_of_kubeadm(file: &str) -> bool {
+    [
+        "kubelet",
+        "bootstrap-kubelet",
+        "admin",
+        "controller-manager",
+        "scheduler",
+    ]
+    .contains(&file.trim_end_matches(".conf"))
+        || SHARED.contains(&stem(file))
+        || CREATED.contains(&stem(file))
+}
+
+/// What a reset deletes and a join does not create: kube-vip and its kubeconfig, an encryption configuration.
 pub fn extra_files(machine: &Machine) -> Vec<String> {
     machine
         .files
         .iter()
-        .filter(|file| file.contains('/') && !SHARED.contains(&stem(file)) && !CREATED.contains(&stem(file)))
+        .filter(|file| !is_of_kubeadm(file))
         .cloned()
         .collect()
 }
@@ -135,6 +152,7 @@ impl Case<'_> {
             && saved_swap.is_none_or(|value| value != "false")
             && !machine.allows_swap
             && self.kubeadm.forbids_swap
+            && self.kubelet_config()["failSwapOn"] != false
         {
             self.check(
                 next,
@@ -167,12 +185,37 @@ impl Case<'_> {
             next.warnings
                 .push("its labels and taints are unknown: this machine has no backup of the Node".to_owned());
         }
-        if is_control_plane {
-            next.warnings.push(
-                "kubeadm writes its manifests from kubeadm-config, without changes that were made by hand".to_owned(),
-            );
+        if let kept @ [_, ..] = &self.kubelet_differences()[..] {
+            next.warnings.push(format!(
+                "its kubelet keeps its own config.yaml, which differs from the cluster in {}",
+                list(kept, 10)
+            ));
         }
         Ok(())
+    }
+
+    /// That of the machine, or after a reset the saved one.
+    fn kubelet_config(&self) -> &Value {
+        let own = self
+            .scene
+            .read_machine()
+            .filter(|machine| machine.stage != Stage::Changed && !machine.files.is_empty());
+        own.map(|machine| &machine.kubelet_config)
+            .or(self.scene.saved.as_ref().map(|saved| &saved.kubelet_config))
+            .unwrap_or(&Value::Null)
+    }
+
+    /// The settings that a join would lose. kubeadm sets the socket for each node.
+    pub fn kubelet_differences(&self) -> Vec<&String> {
+        let own = self
+            .kubelet_config()
+            .as_object()
+            .filter(|own| own.contains_key("kind"))
+            .into_iter()
+            .flatten();
+        own.filter(|(key, value)| *key != "containerRuntimeEndpoint" && self.kubeadm.kubelet[key] != **value)
+            .map(|(key, _)| key)
+            .collect()
     }
 
     /// `output` is that of kubeadm, which ends with the failed checks, or with the discovery after them.
@@ -249,6 +292,9 @@ impl Case<'_> {
                 .api_server_flags
                 .get("secure-port")
                 .and_then(|port| port.parse::<u16>().ok());
+            if minor >= 22 {
+                configuration["patches"] = json!({"directory": "patches"});
+            }
             configuration["controlPlane"] =
                 json!({"localAPIEndpoint": {"advertiseAddress": address, "bindPort": port}});
         }

@@ -5,6 +5,7 @@
 mod identity;
 pub mod images;
 pub mod join;
+pub mod manifests;
 pub mod order;
 mod quorum;
 pub mod reboot;

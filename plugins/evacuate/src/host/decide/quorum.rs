@@ -1,6 +1,6 @@
 //! Whether the control plane and etcd work without a node.
 
-use upkeep::Result;
+use upkeep::{Result, endpoint::MOVE_IT};
 
 use super::{Case, Next};
 use crate::{
@@ -41,6 +41,51 @@ impl Case<'_> {
             return Err(self
                 .refusal("it is the last control plane node that is Ready and not cordoned")
                 .hint("first add, repair or uncordon another one"));
+        }
+        Ok(())
+    }
+
+    /// Not all addresses of the machine: a virtual IP moves to another node.
+    fn own_addresses(&self) -> Vec<String> {
+        let flags = self
+            .scene
+            .read_machine()
+            .map(|machine| &machine.api_server_flags)
+            .into_iter()
+            .chain(self.scene.saved.as_ref().map(|saved| &saved.api_server_flags));
+        self.scene
+            .node
+            .iter()
+            .flat_map(|node| &node.addresses)
+            .chain(flags.filter_map(|flags| flags.get("advertise-address")))
+            .cloned()
+            .collect()
+    }
+
+    /// The address of the endpoint, if a static pod such as kube-vip may hold it on this machine.
+    pub fn virtual_ip(&self) -> Option<&String> {
+        self.scene
+            .saved
+            .as_ref()?
+            .extra_files
+            .iter()
+            .find(|file| file.starts_with("manifests/") && !self.options.ignores("Endpoint"))?;
+        self.scene
+            .read_machine()?
+            .addresses
+            .iter()
+            .find(|address| self.kubeadm.clients.uses(address) && !self.own_addresses().contains(address))
+    }
+
+    pub(super) fn check_endpoint(&self, next: &mut Next) -> Result<()> {
+        let found = self.kubeadm.clients.dependence(&self.scene.name, &self.own_addresses());
+        // The warning for the only control plane node says the same.
+        match found.filter(|_| self.scene.is_control_plane(self.options) && next.spare.is_none()) {
+            Some(why) if self.options.operation == Operation::Reboot => next
+                .warnings
+                .push(format!("{why}: the API server is down for them until it returns")),
+            Some(why) => return Err(self.refusal(why).hint(MOVE_IT)),
+            None => {}
         }
         Ok(())
     }

@@ -31,6 +31,7 @@ impl Case<'_> {
         self.check_return(machine, &mut next)?;
         self.check_network_mounts(machine, &mut next)?;
         self.check_control_plane(&mut next)?;
+        self.check_endpoint(&mut next)?;
         self.check_quorum(&mut next)?;
         let voters = scene
             .etcd
@@ -76,6 +77,15 @@ impl Case<'_> {
             steps,
             ..Next::default()
         })
+    }
+
+    /// The next node would lose the same.
+    pub fn check_settings(&self, record: &Reboot, now: &Machine) -> Result<()> {
+        let lost: Vec<&String> = record.settings.difference(&now.settings).collect();
+        if lost.is_empty() {
+            return Ok(());
+        }
+        self.check(&mut Next::default(), "Services", format!("its boot has lost {}", list(lost, 10)), "on this node and the next ones, enable such units, and write such settings to /etc/sysctl.d and /etc/modules-load.d")
     }
 
     fn check_return(&self, machine: &Machine, next: &mut Next) -> Result<()> {

@@ -254,30 +254,9 @@ impl Case<'_> {
     fn check_cluster(&self, next: &mut Next) -> Result<()> {
         let scene = self.scene;
         self.check_control_plane(next)?;
-        // Not all addresses of the machine: a virtual IP moves to another node.
-        let advertised = scene
-            .read_machine()
-            .and_then(|machine| machine.api_server_flags.get("advertise-address"));
-        let own: Vec<&String> = scene
-            .node
-            .iter()
-            .flat_map(|node| &node.addresses)
-            .chain(advertised)
-            .chain([&scene.name])
-            .collect();
-        let clients = self
-            .kubeadm
-            .clients
-            .iter()
-            .filter(|(_, addresses)| addresses.iter().all(|address| own.contains(&address)));
-        let clients: Vec<&String> = clients.map(|(client, _)| client).collect();
-        if !clients.is_empty() {
-            return Err(self
-                .refusal(format!("it is the endpoint of the cluster in {}", list(clients, 5)))
-                .hint("first change that address to a load balancer or another control plane node"));
-        }
+        self.check_endpoint(next)?;
         self.check_quorum(next)?;
-        let unread = &self.kubeadm.unread_kubelets;
+        let unread = &self.kubeadm.clients.unread;
         if !unread.is_empty()
             && scene
                 .read_machine()

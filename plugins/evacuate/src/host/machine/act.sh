@@ -27,11 +27,24 @@ mark() { mkdir -p /etc/kubernetes && echo "$1" >$stage && sync || exit; }
 
 finish() { rm -f $stage; }
 
+# A reset kills pods at once, and then their address stays.
+release() { # address, the manifests of other static pods
+	address=$1 tries=0
+	shift
+	(cd /etc/kubernetes && rm -f -- "$@")
+	while held=$(ip -o addr show to "$address") && [ "$held" ]; do
+		[ $((tries += 1)) -lt 120 ] || fail "it still has the address of the cluster: run 'ip addr del $(echo $held | cut -d ' ' -f 4) dev $(
+			echo $held | cut -d ' ' -f 2)' there; if a service holds it, add --ignore-preflight-errors=Endpoint"
+		sleep 0.5
+	done
+}
+
 # Without that phase, kubeadm leaves etcd and its data alone. Without a kubeconfig, it waits for no API server.
-reset() { # socket, the folder of etcd or nothing
+reset() { # socket, the folder of etcd or nothing, and the arguments of release
 	find_socket "$1"
 	to_the_end
 	mark changed
+	[ -z "$3" ] || (shift 2 && release "$@") || exit
 	logged systemctl stop kubelet
 	# Old releases of kubeadm delete the content of a mount that is busy.
 	for path in $(cut -d ' ' -f 2 /proc/self/mounts | grep "^$(readlink -m /var/lib/kubelet)/" | sort -ru); do
@@ -43,13 +56,37 @@ reset() { # socket, the folder of etcd or nothing
 	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
 }
 
+# kubeadm writes the configuration of the kubelet and starts it in one phase. So systemd restores the files between the two.
+keep_kubelet_files() { # a file to leave out; data: the archive
+	cat >"$work/kubelet.tar.gz"
+	[ -s "$work/kubelet.tar.gz" ] || return 0
+	unit=/run/systemd/system/kubelet.service.d/kubectl-upkeep.conf
+	trap 'rm -rf "$work" "$unit"; systemctl daemon-reload' EXIT
+	mkdir -p "${unit%/*}" &&
+		printf '[Service]\nExecStartPre=-%s\n' "$(command -v tar) -C /var/lib/kubelet --exclude=$1 -xzpf $work/kubelet.tar.gz" >"$unit" &&
+		systemctl daemon-reload || exit
+}
+
+# A local proxy starts after the kubelet. Another server that does not answer can be the reason for the join.
+keep_server() { # URL
+	! grep -qF "server: $1" /etc/kubernetes/kubelet.conf || return 0
+	case $1 in *//127.* | *//localhost:*) ;; *) curl -qsk --noproxy '*' --max-time 5 -o /dev/null -- "$1/livez" || return 0 ;; esac
+	sed -i "s|server: .*|server: $1|" /etc/kubernetes/kubelet.conf && logged systemctl restart kubelet
+}
+
 # The token is only in memory and in files below /run, never in the arguments of a program.
-join() { # the configuration, the kubeconfig for discovery
+join() { # the configuration, the kubeconfig for discovery, a flag, the arguments of the functions above, and patches as NAME=JSON
+	keep_kubelet_files "$4"
 	to_the_end
 	mark changed
-	printf '%s\n' "$1" >"$work/config"
-	printf '%s\n' "$2" >"$work/discovery"
-	cd "$work" && logged kubeadm join --config config
+	cd "$work" && mkdir patches || exit
+	printf '%s\n' "$1" >config
+	printf '%s\n' "$2" >discovery
+	flag=$3 server=$5
+	shift 5
+	for patch; do printf '%s\n' "${patch#*=}" >"patches/${patch%%=*}+json.json" || exit; done
+	logged kubeadm join --config config ${flag:+"$flag"}
+	keep_server "$server"
 	mark joined
 }
 

@@ -5,13 +5,14 @@ mod parse;
 
 use std::time::Duration;
 
+use serde_json::Value;
 use upkeep::{
     Error,
     maintenance::Permit,
-    ssh::{Host, HostError, Script},
+    ssh::{Host, HostError, Script, sections},
 };
 
-use super::facts::{Images, Machine};
+use super::facts::{Images, Machine, Manifests};
 use crate::rules::host::{HostOptions, Operation};
 
 const READ: Script = Script::on_node(concat!(
@@ -56,11 +57,18 @@ pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Op
     Ok(parse::text(&output, "busy").is_empty().then_some(machine))
 }
 
-/// The URL that its kubelet connects to.
-pub async fn api_server(host: &Host) -> Result<String, HostError> {
-    Ok(String::from_utf8_lossy(&ask(host, &["api_server"]).await?)
-        .trim()
-        .to_owned())
+/// The manifests that a function of `read.sh` prints. Invalid ones are left out.
+pub async fn manifests(host: &Host, words: &[&str], data: &[u8]) -> Result<Manifests, HostError> {
+    let output: Vec<u8> = host.call(READ, words, data, READING).await?;
+    let pods = sections(&output).into_iter().filter_map(|section| {
+        Some((
+            section.name,
+            serde_yaml::from_str::<Value>(&String::from_utf8_lossy(section.content)).ok()?,
+        ))
+    });
+    Ok(pods
+        .filter(|(_, pod)| pod["spec"]["containers"][0]["command"].is_array())
+        .collect())
 }
 
 pub async fn images(host: &Host) -> upkeep::Result<Images> {

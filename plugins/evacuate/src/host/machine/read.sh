@@ -20,16 +20,6 @@ swap_at_boot() {
 	done
 }
 
-swap_settings() { # operation
-	{
-		# A join replaces it.
-		[ "$1" = rejoin ] || cat /var/lib/kubelet/config.yaml
-		cat /var/lib/kubelet/*.env /etc/default/kubelet /etc/sysconfig/kubelet
-		cat /etc/kubernetes/kubelet-config.yaml
-		systemctl cat kubelet
-	} | sed 's/#.*//' | grep -Eo 'failSwapOn: *false|fail-swap-on=false|swapoff'
-}
-
 mounts() {
 	while read -r source path type options _; do
 		case $source,$type,$options in
@@ -57,6 +47,14 @@ needs_reboot() {
 		[ -e /etc/kernel/postinst.d/unattended-upgrades ]; then
 		echo no
 	fi
+}
+
+# What a boot can lose. Static units and those of D-Bus start on demand.
+settings() {
+	(cd /proc/sys && grep -x 1 net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-ip*tables | tr /: .=)
+	systemctl list-units --type=service --state=running --no-legend --plain | cut -d ' ' -f 1 | grep -v -e @ -e ^snapd | while read -r unit; do
+		case $(systemctl show -p Type -p UnitFileState -- "$unit") in *=dbus*) ;; *=enabled* | *=disabled*) echo "$unit" ;; esac
+	done
 }
 
 kubeadm_files() {
@@ -88,14 +86,16 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket
 	show state systemctl is-system-running
 	show swap swap_at_boot
 	show swapping sed 1d /proc/swaps
-	show allows-swap swap_settings "$1"
+	show allows-swap swap_settings
 	show mounts mounts
 	require kubelet-folder readlink -m /var/lib/kubelet
 	show files kubeadm_files
 	show etcd-services etcd_services
 	require port ss -ltnp 'sport = :10250'
 	[ "$2" = false ] || show needs-reboot needs_reboot
-	case $1 in reset | rejoin) ;; *) return 0 ;; esac
+	case $1 in reset | rejoin) ;; *) show settings settings && return ;; esac
+	show kubelet-config cat /var/lib/kubelet/config.yaml
+	show server sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf
 	show kubeadm kubeadm version -o short
 	[ "$socket" = $dockershim ] || ! has_crictl || section crictl '' works
 	[ "$socket" != $dockershim ] || show lookalikes lookalikes
@@ -108,8 +108,6 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket
 	show etcd-folder readlink -m "${folder:=/var/lib/etcd}"
 	show etcd-data ls -d "$folder/member"
 }
-
-api_server() { sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf; }
 
 pause_images() {
 	{
@@ -158,3 +156,29 @@ preflight() { # the configuration
 	cd "$work" && printf '%s\n' "$1" >config && : >discovery || exit
 	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | tail -n 200
 }
+
+pack_kubelet() {
+	cd /var/lib/kubelet || cd "$work" || exit
+	ls -d config.yaml config.json seccomp 2>/dev/null | tar -czhf - -T -
+}
+
+show_manifests() { # folder
+	for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+		section manifest $name "$(cat "$1/manifests/$name.yaml" 2>/dev/null)"
+	done
+}
+
+archived_manifests() { tar -C "$work" -xzf - && show_manifests "$work"; }
+
+# Those that a join will write. kubeadm sees an empty /etc/kubernetes.
+new_manifests() { # the folder of etcd; data: the configuration
+	cat >"$work/config"
+	[ -e "$1" ] && created='' || created=$1
+	unshare -m sh -ec 'mount --make-rprivate /; mount --bind "$0" /etc/kubernetes
+		kubeadm init phase control-plane all --config "$0/config"; kubeadm init phase etcd local --config "$0/config"' "$work" >"$work/log" 2>&1 ||
+		fail "cannot compare its manifests with those of a join: $(grep -v -e --v=5 "$work/log" | tail -n 1)"
+	[ -z "$created" ] || rmdir "$created"
+	show_manifests "$work"
+}
+
+missing() { for path; do [ -e "$path" ] || echo "$path"; done; }

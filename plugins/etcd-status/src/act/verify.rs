@@ -1,0 +1,195 @@
+//! The end of an operation. `recover` is done when the control plane and the kubeconfig of the user work.
+
+use std::collections::BTreeSet;
+
+use upkeep::{
+    Error, Exit, Result,
+    error::status,
+    ssh::Host,
+    ui::{command, escape, given_flags, list},
+};
+use upkeep_etcd::Id;
+
+use super::runner::Runner;
+use crate::{
+    decide::{Level, chain},
+    facts::Layout,
+    render::operation as render,
+};
+
+impl Runner<'_> {
+    /// Returns whether one is missing now.
+    pub(super) fn note_working(&mut self) -> bool {
+        let now: BTreeSet<Id> = self
+            .cluster()
+            .voters()
+            .filter(|peer| peer.works())
+            .map(|peer| peer.id())
+            .collect();
+        self.working.extend(&now);
+        self.working != now
+    }
+
+    /// A member that has just worked gets the time of a step for its answer.
+    async fn compare_data(&mut self) {
+        let mut wait = self.run.waiting();
+        self.note_working();
+        loop {
+            (self.look.facts, self.look.diagnosis) = self.access.diagnose().await;
+            if !self.note_working()
+                || wait
+                    .pause("for all members to answer", &self.look.diagnosis.summary())
+                    .await
+                    .is_err()
+            {
+                return;
+            }
+        }
+    }
+
+    pub(super) async fn verify(&mut self) -> Result<()> {
+        // The comparison of the data reads the nodes without these answers.
+        let rest: Error = self.with_broken_links(Error::new(
+            Exit::Incomplete,
+            "the control plane has problems that this command does not repair",
+        ));
+        let rest: Error = self.plan.left.iter().chain(&self.left).fold(rest, Error::caused_by);
+        if self.operation.compares_data() {
+            self.compare_data().await;
+        }
+        let diagnosis = &self.look.diagnosis;
+        let has_failed = self.operation.leaves_problems(diagnosis, &self.cluster());
+        self.plan
+            .notes
+            .extend(self.operation.unchecked(&self.look.facts, diagnosis));
+        if !self.run.has_begun() && !has_failed && rest.causes().is_empty() {
+            self.ui.status("nothing to do");
+        }
+        self.ui.data(&render::verdict(diagnosis));
+        if self.operation.is_recovery() || has_failed {
+            self.show_findings();
+        }
+        self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));
+        if has_failed {
+            Err(rest
+                .reworded(|_| "etcd has problems that this command does not repair".to_owned())
+                .hint("follow the hints above"))
+        } else if !rest.causes().is_empty() {
+            Err(rest)
+        } else if self.operation.is_recovery() {
+            self.verify_access().await
+        } else {
+            Ok(())
+        }
+    }
+
+    pub(super) fn show_findings(&self) {
+        let findings = self
+            .look
+            .diagnosis
+            .findings
+            .iter()
+            .filter(|finding| finding.level > Level::Info);
+        findings.for_each(|finding| self.ui.paragraph(&self.ui.styles().finding(finding, 8)));
+    }
+
+    /// Adds the first one of each node.
+    pub(super) fn with_broken_links(&self, error: Error) -> Error {
+        let cluster = self.cluster();
+        let nodes = cluster
+            .control_plane()
+            .filter(|node| self.operation.is_recovery() && (node.local.is_running || !cluster.is_stacked));
+        nodes.fold(error, |error, node| match chain::first(&node.name, &node.local) {
+            Some(broken) => error
+                .caused_by(format!("node {}: {}", node.name, broken.evidence))
+                .hint(broken.hint),
+            None => error,
+        })
+    }
+
+    async fn verify_access(&mut self) -> Result<()> {
+        let cluster = self.cluster();
+        let names: Vec<&String> = cluster.control_plane().map(|node| &node.name).collect();
+        let Some(host) = names.first().and_then(|name| self.look.hosts.get(*name)) else {
+            if cluster.layout == Layout::Kubeadm {
+                self.ui
+                    .note("only etcd was checked: --sudo also checks the rest of the control plane");
+            }
+            return Ok(());
+        };
+        self.ui
+            .status(&escape(&format!("the control plane works on {}", list(&names, 7))));
+        let unread: Vec<&String> = cluster
+            .addresses
+            .keys()
+            .filter(|name| !self.look.hosts.contains_key(*name))
+            .collect();
+        if !unread.is_empty() {
+            let text: String = format!(
+                "SSH has not read {}, so nothing was repaired or renewed there",
+                list(unread, 7)
+            );
+            if self.extras.renew_certs {
+                return Err(Error::new(Exit::Incomplete, text).hint("run this command there too"));
+            }
+            self.ui.warning(&escape(&text));
+        }
+        let Some(connection) = self.access.reconnect(self.ui).await else {
+            self.ui.note(
+                "you have no kubeconfig; on these nodes, as root: 'export KUBECONFIG=/etc/kubernetes/admin.conf'",
+            );
+            return Ok(());
+        };
+        // A load balancer needs a moment.
+        let is_accepted = async || match connection.client.list_core_api_versions().await {
+            Err(error) if status(&error).is_some_and(|status| status.code == 401) => Ok(false),
+            answer => answer.map(|_| true).map_err(|error| connection.explain(&error)),
+        };
+        let is_accepted: bool = self
+            .run
+            .patiently("your kubeconfig", is_accepted)
+            .await
+            .map_err(|error| {
+                Error::new(
+                    Exit::Incomplete,
+                    format!(
+                        "your kubeconfig does not reach the control plane at {}",
+                        connection.server
+                    ),
+                )
+                .caused_by(error)
+                .hint("check that address, and the load balancer")
+            })?;
+        if !is_accepted || self.extras.renew_certs {
+            let why: &str = if is_accepted {
+                "a copy of admin.conf keeps its old certificate"
+            } else {
+                "the API server rejects your kubeconfig"
+            };
+            let line: String = renewal(host, connection.user.as_deref().unwrap_or_default());
+            self.ui
+                .warning(&format!("{why}; this gives your user the certificate of admin.conf:"));
+            self.ui.status(&format!("  {line}"));
+            self.plan.notes.push(format!("{why}: {line}"));
+        }
+        Ok(())
+    }
+}
+
+/// It keeps the server and the other contexts of the kubeconfig.
+fn renewal(host: &Host, user: &str) -> String {
+    let read: String = host.by_hand("grep client-$part-data /etc/kubernetes/admin.conf");
+    let set: String = format!(
+        "kubectl config set-credentials {}",
+        command(
+            "--embed-certs",
+            [user]
+                .into_iter()
+                .chain(given_flags(&["kubeconfig"]).iter().map(String::as_str))
+        )
+    );
+    format!(
+        "(d=$(mktemp -d) || exit; for part in certificate key; do {read} | tr -d ' ' | cut -d : -f 2 | base64 -d >$d/$part; done; \
+         test -s $d/key && {set} --client-certificate=$d/certificate --client-key=$d/key; rm -r $d)"
+    )
+}

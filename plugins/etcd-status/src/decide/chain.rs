@@ -1,0 +1,181 @@
+//! The first broken link between a kubeadm node and a working control plane.
+
+use jiff::Timestamp;
+use serde_json::Value;
+use upkeep::ui::command;
+
+use super::{rejoin_command, ssh_command};
+use crate::facts::{
+    Local, MANIFESTS,
+    control_plane::{COMPONENTS, ControlPlane, Query},
+};
+
+/// A kubelet renews its Lease every 10 s, and a leader every 2 s. The rest is for clocks that differ.
+const FRESH: i64 = 60;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Broken {
+    /// It follows "wait until NODE".
+    pub until: &'static str,
+    pub evidence: String,
+    pub hint: String,
+}
+
+fn with_error(text: &str, error: &str) -> String {
+    if error.is_empty() {
+        text.to_owned()
+    } else {
+        format!("{text}: {error}")
+    }
+}
+
+/// Why no static pod can start, and the step by hand.
+pub fn of_host(node: &str, local: &Local) -> Option<Broken> {
+    let on_node = |command: &str| format!("on node {node}, as root: '{command}'");
+    let (unit, error) = local.control_plane.stopped.first()?;
+    let (evidence, hint) = match unit.as_str() {
+        "kubelet" if local.control_plane.swap.is_some() => (
+            "the kubelet does not start, because swap is on".to_owned(),
+            on_node("swapoff -a; systemctl mask swap.target; systemctl restart kubelet"),
+        ),
+        "kubelet" if local.has_expired_kubelet() => (
+            "the kubelet does not start, because its client certificate has expired".to_owned(),
+            format!(
+                "with the key of a valid CA on the node, '{}' renews it",
+                ssh_command(&["recover"])
+            ),
+        ),
+        _ if error.is_empty() => (
+            format!("{unit} is stopped"),
+            on_node(&command("systemctl start", [unit.as_str()])),
+        ),
+        _ => (
+            format!("{unit} does not start: {error}"),
+            format!(
+                "correct that; then {}",
+                on_node(&command("systemctl restart", [unit.as_str()]))
+            ),
+        ),
+    };
+    Some(Broken {
+        until: "runs its kubelet",
+        evidence,
+        hint,
+    })
+}
+
+/// etcd is not part of it. What was not asked counts as broken.
+pub fn first(node: &str, local: &Local) -> Option<Broken> {
+    let plane: &ControlPlane = &local.control_plane;
+    let queries = [Query::Ready, Query::Lease(COMPONENTS[1]), Query::Lease(COMPONENTS[2])];
+    let components = || {
+        COMPONENTS
+            .into_iter()
+            .zip(&queries)
+            .find_map(|(name, query)| of_pod(node, plane, name).or_else(|| of_answer(node, plane, query)))
+    };
+    let rest = || {
+        [Query::Lease("kubelet"), Query::Node]
+            .iter()
+            .chain(plane.answers.keys())
+            .find_map(|query| of_answer(node, plane, query))
+    };
+    of_host(node, local).or_else(components).or_else(rest)
+}
+
+fn of_pod(node: &str, plane: &ControlPlane, name: &str) -> Option<Broken> {
+    let (evidence, hint) = match plane.errors.get(name) {
+        _ if !plane.has(name) => (
+            format!("{MANIFESTS}/{name}.yaml is missing or invalid"),
+            format!(
+                "restore it from a backup; or, while another control plane node works: '{}'",
+                rejoin_command(node)
+            ),
+        ),
+        _ if plane.started.contains_key(name) => return None,
+        error => (
+            with_error(&format!("{name} does not run"), error.map_or("", String::as_str)),
+            format!(
+                "correct {MANIFESTS}/{name}.yaml or the file that the error names; {}",
+                log(node, name)
+            ),
+        ),
+    };
+    Some(Broken {
+        until: "runs its control plane",
+        evidence,
+        hint,
+    })
+}
+
+fn log(node: &str, name: &str) -> String {
+    match name {
+        "kubelet" => format!("for its log, on node {node}, as root: 'journalctl -u kubelet -n 50'"),
+        _ => format!("for its log, on node {node}, as root: 'tail /var/log/pods/kube-system_{name}-*/*/*.log'"),
+    }
+}
+
+fn of_answer(node: &str, plane: &ControlPlane, query: &Query) -> Option<Broken> {
+    let why: String = match (plane.answers.get(query), query) {
+        (None, _) => "it was not asked".to_owned(),
+        (Some(Err(error)), _) => error.clone(),
+        (Some(Ok(lease)), Query::Lease(name))
+            if plane.flag(name, "leader-elect") != Some("false") && !is_renewed(plane, name, lease) =>
+        {
+            "its Lease is not renewed".to_owned()
+        }
+        (Some(Ok(object)), Query::Node) => {
+            let ready: Option<&Value> = object["status"]["conditions"]
+                .as_array()
+                .into_iter()
+                .flatten()
+                .find(|condition| condition["type"] == "Ready");
+            if ready.is_some_and(|ready| ready["status"] == "True") {
+                return None;
+            }
+            ready
+                .and_then(|ready| ready["message"].as_str())
+                .unwrap_or_default()
+                .to_owned()
+        }
+        (Some(Ok(_)), _) => return None,
+    };
+    let (until, text, hint) = match query {
+        Query::Ready => (
+            "has a ready API server",
+            "its API server is not ready".to_owned(),
+            log(node, COMPONENTS[0]),
+        ),
+        Query::Lease(name) => (
+            "has renewed its Leases",
+            format!("{name} does not work"),
+            log(node, name),
+        ),
+        Query::Node => (
+            "is Ready",
+            "its Node is not Ready".to_owned(),
+            format!(
+                "for the pod network: '{}'",
+                command("kubectl cni-purge doctor", ["--sudo"])
+            ),
+        ),
+        Query::OtherReady(address) => (
+            "reaches the other API servers",
+            format!("the API server at {address} is not ready"),
+            "give SSH access to its node, or run this command there".to_owned(),
+        ),
+    };
+    Some(Broken {
+        until,
+        evidence: with_error(&text, &why),
+        hint,
+    })
+}
+
+/// A renewal from before the start of the process can be that of the one that has ended.
+fn is_renewed(plane: &ControlPlane, name: &str, lease: &Value) -> bool {
+    let renewed: Option<Timestamp> = lease["spec"]["renewTime"].as_str().and_then(|time| time.parse().ok());
+    renewed
+        .zip(plane.started.get(name))
+        .is_some_and(|(renewed, started)| renewed.as_second() > (started + 1).max(plane.now - FRESH))
+}

@@ -1,0 +1,125 @@
+//! What a kubeadm node runs besides etcd, and the certificates of it all.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+use upkeep::tls::Shown;
+
+use super::{Local, MANIFESTS, Manifest, flag};
+
+pub const API_SERVER: &str = "kube-apiserver";
+pub const COMPONENTS: [&str; 3] = [API_SERVER, "kube-controller-manager", "kube-scheduler"];
+
+/// A certificate that kubeadm issues.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Leaf {
+    /// As in `kubeadm certs`.
+    pub name: &'static str,
+    /// The files of it and of its CA, below `/etc/kubernetes`.
+    pub file: &'static str,
+    pub ca: &'static str,
+    /// The static pod that reads it only at its start.
+    pub holder: &'static str,
+}
+
+const fn leaf(name: &'static str, file: &'static str, ca: &'static str, holder: &'static str) -> Leaf {
+    Leaf { name, file, ca, holder }
+}
+
+pub const CA: &str = "pki/ca.crt";
+const ETCD_CA: &str = "pki/etcd/ca.crt";
+pub const KUBELET: &str = "kubelet.conf";
+#[rustfmt::skip]
+pub static LEAVES: [Leaf; 12] = [
+    leaf("etcd-peer", "pki/etcd/peer.crt", ETCD_CA, ""),
+    leaf("etcd-server", "pki/etcd/server.crt", ETCD_CA, ""),
+    leaf("etcd-healthcheck-client", "pki/etcd/healthcheck-client.crt", ETCD_CA, ""),
+    leaf("apiserver-etcd-client", "pki/apiserver-etcd-client.crt", ETCD_CA, API_SERVER),
+    leaf("apiserver", "pki/apiserver.crt", CA, API_SERVER),
+    leaf("apiserver-kubelet-client", "pki/apiserver-kubelet-client.crt", CA, API_SERVER),
+    leaf("front-proxy-client", "pki/front-proxy-client.crt", "pki/front-proxy-ca.crt", API_SERVER),
+    leaf("controller-manager.conf", "controller-manager.conf", CA, COMPONENTS[1]),
+    leaf("scheduler.conf", "scheduler.conf", CA, COMPONENTS[2]),
+    leaf("admin.conf", "admin.conf", CA, ""),
+    leaf("super-admin.conf", "super-admin.conf", CA, ""),
+    leaf(KUBELET, KUBELET, CA, ""),
+];
+
+/// Times are seconds since 1970, on the clock of the node.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ControlPlane {
+    /// The server in `admin.conf`.
+    pub endpoint: String,
+    /// For each component, the best first: that of the kubelet, then the latest copy.
+    pub manifests: BTreeMap<&'static str, Vec<Manifest>>,
+    /// When the kubelet and the components that run have started.
+    pub started: BTreeMap<String, i64>,
+    /// When the files of [`LEAVES`] were written.
+    pub written: BTreeMap<&'static str, i64>,
+    /// The units of the runtime and the kubelet that do not run, each with its last error.
+    pub stopped: Vec<(String, String)>,
+    /// The last errors of static pods that do not run.
+    pub errors: BTreeMap<String, String>,
+    /// If swap is on and the kubelet forbids that: whether its content fits into memory.
+    pub swap: Option<bool>,
+    pub now: i64,
+    /// What API servers have answered to the node. Only `recover` asks.
+    pub answers: BTreeMap<Query, Result<Value, String>>,
+}
+
+/// In the order in which they depend on each other.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Query {
+    Ready,
+    /// With the kubeconfig of a component or of the kubelet.
+    Lease(&'static str),
+    Node,
+    /// The address of a node that SSH has not read.
+    OtherReady(String),
+}
+
+impl ControlPlane {
+    /// A flag in the best manifest of a component.
+    pub fn flag(&self, component: &str, name: &str) -> Option<&str> {
+        flag(&self.manifests.get(component)?.first()?.command, name)
+    }
+
+    /// Whether the kubelet has its manifest.
+    pub fn has(&self, component: &str) -> bool {
+        self.manifests
+            .get(component)
+            .into_iter()
+            .flatten()
+            .any(|manifest| manifest.folder() == MANIFESTS)
+    }
+
+    pub fn serves(&self) -> bool {
+        self.answers.get(&Query::Ready).is_some_and(Result::is_ok)
+    }
+}
+
+impl Local {
+    /// `file` is below `/etc/kubernetes`. For a kubeconfig, that of its user.
+    pub(crate) fn certificate(&self, file: &str) -> Option<&Shown> {
+        self.certificates.get(&format!("/etc/kubernetes/{file}"))?.first()
+    }
+
+    /// Whether kubeadm has made it a control plane node.
+    pub(crate) fn is_control_plane(&self) -> bool {
+        self.installer.distribution().is_none()
+            && [KUBELET, "scheduler.conf"]
+                .iter()
+                .all(|file| self.control_plane.written.contains_key(file))
+    }
+
+    /// The name of its Node.
+    pub(crate) fn kubelet_name(&self) -> Option<&str> {
+        self.certificate(KUBELET)?.subject.strip_prefix("system:node:")
+    }
+
+    /// Whether a kubelet would not start with its client certificate. One that runs continues.
+    pub(crate) fn has_expired_kubelet(&self) -> bool {
+        self.certificate(KUBELET)
+            .is_some_and(|own| own.not_after < self.control_plane.now)
+    }
+}

@@ -1,0 +1,75 @@
+# Functions of read.sh for what a node runs besides etcd. They print no key.
+
+last_error() { grep -E '(^|[ "])[EF][0-9]{4} |[Ee]rror:|level=fatal|failed to' | tail -n 1 | cut -c 1-600; }
+
+started() { # name, process; sets $start
+	start=$(sed 's/.*) //' "/proc/${2:-0}/stat" | cut -d ' ' -f 20 | grep -xE '[0-9]+') || return
+	start=$(($(sed -n 's/^btime //p' /proc/stat) + start / 100))
+	section started "$1" "$start"
+}
+
+# A unit that ends at once is active for a moment at each try.
+runs() { # unit
+	systemctl -q is-active "$1" && started "$1" "$(systemctl show -p MainPID "$1" | cut -d = -f 2)" &&
+		{ [ $(($(date +%s) - start)) -gt 3 ] || ! systemctl show -p NRestarts "$1" | grep -q '=[1-9]'; }
+}
+
+# A move changes the ctime of a file, or that of its folder without the mtime. What was moved last has run last.
+arrival() { # file
+	own=$(stat -c %Z -- "$1") folder=$(stat -c %Z -- "${1%/*}")
+	[ "$own" -gt "$folder" ] || [ "$(stat -c %z -- "${1%/*}")" = "$(stat -c %y -- "${1%/*}")" ] || own=$folder
+	echo "$own"
+}
+
+# Where people put manifests to stop their pods. Only root may have written them and their folders.
+copies() { # name
+	for folder in /etc/kubernetes /etc/kubernetes/* /etc/kubernetes/*/* /root /root/* /root/*/manifests /tmp /tmp/manifests*; do
+		path=$folder/$1.yaml
+		[ -f "$path" ] && [ "$(stat -c %u -- "$path" "$folder" "$folder/.." | sort -u)" = 0 ] || continue
+		section file "$(arrival "$path") $path" "$(tail -c 32768 -- "$path")"
+	done
+}
+
+client_certificate() { # kubeconfig
+	sed -n 's/^ *client-certificate-data: *//p' "$1" | base64 -d | cat - "$(sed -n 's/^ *client-certificate: *//p' "$1")" |
+		sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'
+}
+
+installer() {
+	for name in rke2 k3s; do
+		[ ! -d /var/lib/rancher/$name/server/db/etcd ] || section installer $name ''
+	done
+	for path in /etc/systemd/system/etcd.service /etc/systemd/system/*.wants/etcd.service; do
+		[ ! -f "$path" ] || section installer systemd ''
+	done
+}
+
+kubelet_and_runtime() {
+	case $(kubelet_socket) in
+	*dockershim*) units=docker ;; *cri-dockerd*) units='docker cri-docker' ;; *crio*) units=crio ;; *) units=containerd ;;
+	esac
+	for unit in $units kubelet; do
+		runs "$unit" || ! systemctl cat "$unit" >/dev/null ||
+			section stopped "$unit" "$([ "$(systemctl is-active "$unit")" = inactive ] || journalctl -b -u "$unit" -n 400 -o cat | last_error)"
+	done
+	[ -z "$(sed 1d /proc/swaps)" ] || [ "$(swap_settings)" ] ||
+		section swap '' "$(($(sed -n 's/^\(MemAvailable\|SwapFree\): *\([0-9]*\).*/+\2/p; s/^SwapTotal: *\([0-9]*\).*/-\1/p' /proc/meminfo)))"
+}
+
+control_plane() {
+	installer
+	copies etcd
+	[ -r /etc/kubernetes/kubelet.conf ] || return
+	kubelet_and_runtime
+	section endpoint '' "$(sed -n 's/^ *server: *//p' /etc/kubernetes/admin.conf)"
+	for path in /etc/kubernetes/*.conf; do section file "$(stat -Lc %Y -- "$path") $path" "$(client_certificate "$path")"; done
+	for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+		[ $name = etcd ] || [ -e /etc/kubernetes/manifests/$name.yaml ] || copies $name
+		started $name "$(processes $name | tail -n 1)" && continue
+		log=$(ls -t /var/log/pods/kube-system_$name-*/$name/*.log | head -n 1)
+		# The kubelet knows why a container does not even start.
+		section error $name "$({ tail -n 400 "$log"; journalctl -b -u kubelet --since=-2min -n 300 -o cat | grep -F $name |
+			grep -E 'ErrImage|ImagePull|CreateContainer|RunContainer|CreatePodSandbox|MountVolume|manifest file'; } | last_error)"
+	done
+} 2>/dev/null </dev/null
+

@@ -1,0 +1,157 @@
+//! What has to work besides etcd: the runtime, the kubelet, and the other static pods.
+
+use std::time::Duration;
+
+use upkeep::{Error, Result};
+
+use super::{Node, Planner, Task};
+use crate::{
+    decide::chain,
+    facts::control_plane::{COMPONENTS, LEAVES},
+};
+
+/// For so long after the last repair, a control plane can still be starting, and electing its leaders.
+const STARTING: Duration = Duration::from_secs(120);
+/// The same for a kubelet, and for a container that it starts at once. systemd pauses for 10 s.
+pub const PROMPTLY: Duration = Duration::from_secs(15);
+
+impl Planner<'_> {
+    pub fn start_runtime(&mut self, node: &Node) {
+        for (unit, _) in node
+            .local
+            .control_plane
+            .stopped
+            .iter()
+            .filter(|(unit, _)| unit != "kubelet")
+        {
+            self.once(node, Task::StartRuntime(unit.clone()));
+        }
+    }
+
+    pub fn start_kubelet(&mut self, node: &Node) {
+        self.start_runtime(node);
+        // With swap on, it is active for a moment at each try.
+        let is_down: bool = !["active", ""].contains(&node.local.kubelet.as_str())
+            || (node.local.control_plane.swap.is_some() && !node.local.is_running);
+        if is_down
+            && self.kubelet_obstacle(node).is_none()
+            && !self.tasks(node).iter().any(|task| task.starts_kubelet())
+        {
+            self.on(node, Task::StartKubelet);
+        }
+    }
+
+    pub fn check_kubelet(&self, node: &Node) -> Result<()> {
+        self.kubelet_obstacle(node).map_or(Ok(()), |why| {
+            Err(Error::refused(format!(
+                "the kubelet of node {} would not start again: {why}",
+                node.name
+            ))
+            .hint("correct that first"))
+        })
+    }
+
+    /// After etcd. With `is_rewound`, its revision is lower than the one that they have seen.
+    pub fn start_control_plane(&mut self, is_rewound: bool) {
+        let will_have_etcd = |node: &&Node| match node.peer_url() {
+            Some(url) => {
+                self.cluster.at(url).is_some_and(|peer| peer.votes && peer.works())
+                    || self
+                        .plan
+                        .steps
+                        .iter()
+                        .any(|step| step.member == node.name && !step.is_change())
+            }
+            None => !self.cluster.is_stacked,
+        };
+        let mut nodes: Vec<Node> = self.cluster.control_plane().filter(will_have_etcd).cloned().collect();
+        // Those that are down lose nothing by a restart, so they wait for no other.
+        nodes.sort_by_key(|node| node.local.control_plane.serves());
+        for node in &nodes {
+            let Some(names) = self.to_restart(node, is_rewound) else {
+                continue;
+            };
+            let takes_turns: bool = node.local.control_plane.serves() && !names.is_empty();
+            if takes_turns
+                && !nodes
+                    .iter()
+                    .filter(|other| other.name != node.name)
+                    .all(|other| self.await_api_server(other))
+            {
+                return self.plan.left.push(format!(
+                    "the static pods of node {} are not restarted while another API server is down",
+                    node.name
+                ));
+            }
+            self.on(node, Task::Restart(names));
+        }
+        let has_steps: bool = !self.plan.steps.is_empty();
+        for node in &nodes {
+            let plane = &node.local.control_plane;
+            // Also a new kubelet has not helped.
+            let crashes: bool = self.tasks(node).contains(&&Task::Restart(Vec::new()))
+                && COMPONENTS.iter().any(|name| !plane.started.contains_key(*name));
+            let patience: Duration =
+                if crashes || !plane.stopped.is_empty() || !COMPONENTS.iter().all(|name| plane.has(name)) {
+                    PROMPTLY * 2
+                } else {
+                    STARTING
+                };
+            match chain::first(&node.name, &node.local) {
+                _ if has_steps => self.wait(&node.name, "has a working control plane"),
+                Some(broken) if self.history.elapsed < patience => self.wait(&node.name, broken.until),
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns false if it is not worth it.
+    fn await_api_server(&mut self, node: &Node) -> bool {
+        let has_just_changed: bool = self
+            .plan
+            .steps
+            .iter()
+            .rfind(|step| step.member == node.name)
+            .is_some_and(|step| step.kind() == "restart");
+        if !has_just_changed && node.local.control_plane.serves() {
+            return true;
+        }
+        let can_start: bool = has_just_changed || self.history.elapsed < STARTING;
+        if can_start {
+            self.wait(&node.name, "has a ready API server");
+        }
+        can_start
+    }
+
+    /// The pods that hold old certificates. An empty list ends the back-off of one that has crashed.
+    fn to_restart(&self, node: &Node, is_rewound: bool) -> Option<Vec<&'static str>> {
+        let (plane, tasks) = (&node.local.control_plane, self.tasks(node));
+        let is_stale = |name: &&'static str| {
+            let is_issued = tasks
+                .iter()
+                .any(|task| matches!(task, Task::Issue(all) if all.iter().any(|one| one.leaf.holder == *name)));
+            let mut written = LEAVES
+                .iter()
+                .filter(|leaf| leaf.holder == *name)
+                .filter_map(|leaf| plane.written.get(leaf.file));
+            let is_older = plane
+                .started
+                .get(*name)
+                .is_some_and(|started| written.any(|time| (started + 3..=plane.now).contains(time)));
+            (is_rewound || is_issued || is_older)
+                && !tasks
+                    .iter()
+                    .any(|task| matches!(task, Task::Restart(names) if names.contains(name)))
+        };
+        let names: Vec<&'static str> = COMPONENTS.into_iter().filter(is_stale).collect();
+        let is_late: bool = self.plan.steps.is_empty()
+            && (self.history.steps.is_empty() || self.history.elapsed > PROMPTLY)
+            && COMPONENTS
+                .iter()
+                .any(|name| plane.has(name) && !plane.started.contains_key(*name))
+            && !tasks.contains(&&Task::Restart(Vec::new()));
+        let can_restart: bool =
+            self.kubelet_obstacle(node).is_none() && (plane.stopped.is_empty() || !self.plan.steps.is_empty());
+        (can_restart && (is_late || !names.is_empty())).then_some(names)
+    }
+}

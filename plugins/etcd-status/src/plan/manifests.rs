@@ -1,0 +1,93 @@
+//! Manifests that were moved aside. Among several copies, the one that was moved last returns.
+
+use upkeep::ui::list;
+
+use super::{Node, Planner, Task};
+use crate::facts::{MANIFESTS, Manifest, STATIC_PODS};
+
+impl Planner<'_> {
+    pub fn put_back(&mut self, node: &Node) {
+        // etcd is last: while it is missing, a second run looks for the others.
+        let own = node
+            .manifest()
+            .filter(|manifest| manifest.folder() != MANIFESTS && !node.has_file(MANIFESTS, STATIC_PODS[0]));
+        let files: Vec<String> = node
+            .moved_with_it()
+            .into_iter()
+            .chain(own.map(|manifest| manifest.path.clone()))
+            .collect();
+        for copies in node
+            .local
+            .control_plane
+            .manifests
+            .values()
+            .chain([&node.local.manifests])
+        {
+            let Some(chosen) = copies.iter().find(|copy| files.contains(&copy.path)) else {
+                continue;
+            };
+            for other in copies
+                .iter()
+                .filter(|other| !other.is_outdated() && other.settings() != chosen.settings())
+            {
+                let only = |one: &Manifest, other: &Manifest| {
+                    Some(list(&one.settings() - &other.settings(), 5))
+                        .filter(|text| !text.is_empty())
+                        .unwrap_or("nothing".to_owned())
+                };
+                self.plan.warnings.push(format!(
+                    "on node {}, {} was moved last and returns; only it has {}; only {} has {}",
+                    node.name,
+                    chosen.path,
+                    only(chosen, other),
+                    other.path,
+                    only(other, chosen)
+                ));
+            }
+        }
+        if !files.is_empty() {
+            self.on(node, Task::PutBack(files));
+        }
+    }
+}
+
+impl Node {
+    /// The manifests of the other static pods that the kubelet lacks.
+    pub fn moved_with_it(&self) -> Vec<String> {
+        let (plane, folder) = (
+            &self.local.control_plane,
+            self.manifest().map_or(MANIFESTS, Manifest::folder),
+        );
+        let missing = plane
+            .manifests
+            .iter()
+            .filter(|(name, _)| !plane.has(name) && !self.has_file(MANIFESTS, &format!("{name}.yaml")));
+        let best = missing.filter_map(|(_, copies)| {
+            copies
+                .iter()
+                .filter(|copy| !copy.is_outdated())
+                .min_by_key(|copy| copy.folder() != folder)
+        });
+        // A backup beside a folder in use can have pods that were removed on purpose.
+        let was_the_folder: bool = folder.contains("manifests")
+            || (folder.starts_with("/etc/kubernetes/") && STATIC_PODS.iter().all(|name| self.has_file(folder, name)));
+        let is_whole: bool = was_the_folder && !STATIC_PODS.iter().any(|name| self.has_file(MANIFESTS, name));
+        let names = self
+            .local
+            .folders
+            .get(folder)
+            .filter(|_| is_whole)
+            .into_iter()
+            .flat_map(|folder| folder.entries.keys());
+        let extra = names.filter(|name| {
+            name.ends_with(".yaml")
+                && !name.starts_with("etcd")
+                && !STATIC_PODS.contains(&name.as_str())
+                && !self.has_file(MANIFESTS, name)
+        });
+        extra
+            .map(|name| format!("{folder}/{name}"))
+            .chain(best.map(|copy| copy.path.clone()))
+            .collect()
+    }
+}

@@ -1,0 +1,136 @@
+//! What is left without a quorum: the causes, and the source for a restore if too many data are lost.
+
+use std::cmp::Reverse;
+
+use upkeep::Error;
+
+use super::{Cluster, Node, cluster::Peer, restore::old_members};
+use crate::{
+    decide::{advice, own_command},
+    facts::{Damage, Layout},
+};
+
+impl Cluster {
+    /// The voters that answer, the latest data first. The term says nothing: a lonely member raises it.
+    pub fn ranked(&self) -> Vec<&Peer> {
+        let mut ranked: Vec<&Peer> = self.voters().filter(|peer| peer.answers).collect();
+        ranked.sort_by_key(|peer| Reverse((peer.index, peer.revision)));
+        ranked
+    }
+
+    pub fn survivors(&self) -> Error {
+        let mut error = Error::refused("etcd has no quorum, and recover cannot start enough members");
+        error = self
+            .causes
+            .iter()
+            .fold(error, |error, (why, hint)| error.caused_by(why).hint(hint));
+        if !self.is_lost {
+            error =
+                error.hint("if the cluster has more control plane nodes, first name all with --ssh-host=NODE=ADDRESS");
+        }
+        let voters: Vec<Peer> = if self.has_list {
+            self.voters().cloned().collect()
+        } else {
+            old_members(self, &[])
+        };
+        let is_sound = |peer: &&Peer| {
+            peer.answers
+                || self
+                    .node_of(peer)
+                    .is_some_and(|node| node.local.has_data() && node.local.damage().is_none())
+        };
+        if voters.iter().filter(is_sound).count() * 2 > voters.len() {
+            return error.hint("enough members have their data, so do not restore: correct the cause, and re-run");
+        }
+        let ranked = self.ranked();
+        for (place, peer) in ranked.iter().enumerate() {
+            let (index, revision) = (peer.index.unwrap_or_default(), peer.revision.unwrap_or_default());
+            error = error.caused_by(format!(
+                "survivor {}: {}, with raft index {index} and revision {revision}",
+                place + 1,
+                peer.name
+            ));
+        }
+        let silent: Vec<&Peer> = self.voters().filter(|peer| !peer.answers).collect();
+        for peer in silent.iter().filter(|peer| self.node_of(peer).is_none()) {
+            error = error.hint(format!(
+                "no data are lost if it starts again: {}",
+                advice::start(self.layout, peer.node.as_ref().unwrap_or(&peer.name))
+            ));
+        }
+        if self.causes.is_empty() {
+            error = error.hint(format!(
+                "the status shows why members do not run: '{}'",
+                own_command(&[])
+            ));
+        }
+        if self.layout != Layout::Kubeadm || self.nodes.is_empty() {
+            return self.by_hand(error, ranked.first().copied());
+        }
+        if !self.has_list && !ranked.is_empty() {
+            return error.hint("no survivor has returned the member list, which a restore needs: re-run");
+        }
+        let stopped = self
+            .nodes
+            .iter()
+            .find(|node| node.local.has_data() && node.local.damage() != Some(Damage::Database));
+        let from = format!(
+            "--from={}",
+            ranked
+                .first()
+                .map(|peer| &peer.name)
+                .or(stopped.map(|node| &node.name))
+                .map_or("FILE", String::as_str)
+        );
+        let unread = silent
+            .iter()
+            .filter(|peer| peer.member.is_started() && self.node_of(peer).is_none());
+        let flags: Vec<String> = unread.map(|peer| format!("--powered-off={}", peer.name)).collect();
+        let words: Vec<&str> = ["recover", &from]
+            .into_iter()
+            .chain(flags.iter().map(String::as_str))
+            .collect();
+        error.hint(format!(
+            "{}: '{}'",
+            if flags.is_empty() {
+                "to restore, which can lose the last writes"
+            } else {
+                "only if the others are lost for good, and switched off"
+            },
+            own_command(&words)
+        ))
+    }
+
+    /// Adds the commands of a restore that this run cannot make.
+    pub fn by_hand(&self, mut error: Error, best: Option<&Peer>) -> Error {
+        if best.is_some() {
+            error = error.hint(format!(
+                "save the data now: '{}'",
+                own_command(&["snapshot", "save", "etcd.db"])
+            ));
+        }
+        if matches!(self.layout, Layout::Kubeadm | Layout::Unknown) {
+            error = error.hint("on kubeadm nodes, recover repairs and restores with --ssh --sudo, without --endpoints");
+        }
+        if self.layout == Layout::Kubeadm {
+            return error;
+        }
+        let url = best
+            .and_then(|peer| peer.member.peer_urls.first())
+            .map_or("PEER-URL", String::as_str);
+        let data = best.and_then(|peer| self.node_of(peer)).map(|node| node.local.data());
+        let steps = advice::restore(self.layout, best.map_or("NAME", |peer| &peer.name), url, data);
+        steps
+            .into_iter()
+            .fold(error.hint("only if too many members are lost for good:"), Error::hint)
+    }
+
+    pub fn node_of(&self, peer: &Peer) -> Option<&Node> {
+        self.nodes
+            .iter()
+            .find(|node| match node.local.flag("initial-advertise-peer-urls") {
+                Some(url) => peer.has_url(url),
+                None => peer.has_host(&node.address),
+            })
+    }
+}

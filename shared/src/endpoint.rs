@@ -1,0 +1,218 @@
+//! Who reaches the API server only through one node. Often only the nodes can resolve the name of the endpoint.
+
+use std::{collections::BTreeSet, net::IpAddr, time::Duration};
+
+use futures::future::{OptionFuture, join_all};
+use k8s_openapi::api::core::v1::ConfigMap;
+use kube::Api;
+use serde_json::Value;
+
+use crate::{
+    client::Connection,
+    ssh::{Host, Script, sections},
+    ui::list,
+};
+
+/// What to do about [`Clients::dependence`].
+pub const MOVE_IT: &str = "first change that address to a load balancer or another control plane node";
+
+/// Prints the server of the kubelet, and the addresses of its name and of those in the input.
+const RESOLVE: Script = Script::new(concat!(
+    crate::prelude!(),
+    r#"server=$(sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf | tr -d "\"'" | head -n 1)
+section server '' "$server"
+name=${server#*//}
+{ cat && echo "${name%%[:/]*}"; } | sort -u | while read -r name; do
+    section name "$name" "$(timeout 5 getent ahosts -- "$name" | cut -d ' ' -f 1 | sort -u)"
+done"#
+));
+
+/// The name for users, the namespace and the name of a ConfigMap, its key, and the place of a URL.
+const SETTINGS: [[&str; 5]; 3] = [
+    [
+        "controlPlaneEndpoint",
+        "kube-system",
+        "kubeadm-config",
+        "ClusterConfiguration",
+        "/controlPlaneEndpoint",
+    ],
+    [
+        "cluster-info",
+        "kube-public",
+        "cluster-info",
+        "kubeconfig",
+        "/clusters/0/cluster/server",
+    ],
+    [
+        "kube-proxy",
+        "kube-system",
+        "kube-proxy",
+        "kubeconfig.conf",
+        "/clusters/0/cluster/server",
+    ],
+];
+
+/// The clients of the API server.
+#[derive(Debug, Clone, Default)]
+pub struct Clients {
+    all: Vec<Client>,
+    /// The nodes whose kubelet is missing among them.
+    pub unread: Vec<String>,
+}
+
+#[derive(Debug, Clone)]
+struct Client {
+    title: String,
+    name: String,
+    /// Where the name was resolved. Empty for this machine.
+    node: String,
+    addresses: Vec<String>,
+}
+
+impl Client {
+    fn new(title: &str, name: &str, node: &str, mut addresses: Vec<String>) -> Self {
+        addresses.extend(name.parse::<IpAddr>().map(|address| address.to_string()));
+        Self {
+            title: title.to_owned(),
+            name: name.to_owned(),
+            node: node.to_owned(),
+            addresses,
+        }
+    }
+
+    async fn here(title: &str, name: &str) -> Self {
+        let found = tokio::net::lookup_host((name, 0)).await.into_iter().flatten();
+        Self::new(title, name, "", found.map(|address| address.ip().to_string()).collect())
+    }
+}
+
+impl Clients {
+    /// Reads the kubelets of these nodes, and the settings that the user may read. Everyone may read `cluster-info`.
+    pub async fn read(connection: Option<&Connection>, hosts: &[Host]) -> Self {
+        let settings = SETTINGS.map(async |[title, namespace, name, key, place]| {
+            let map: ConfigMap = Api::namespaced(connection?.client.clone(), namespace)
+                .get(name)
+                .await
+                .ok()?;
+            let value: Value = serde_yaml::from_str(map.data?.get(key)?).ok()?;
+            Some((title, host_of(value.pointer(place)?.as_str()?)?))
+        });
+        let names: Vec<(&str, String)> = join_all(settings).await.into_iter().flatten().collect();
+        let mut clients = Self::default();
+        for (host, found) in hosts
+            .iter()
+            .zip(join_all(hosts.iter().map(|host| on_node(host, &names))).await)
+        {
+            match found {
+                Some(found) => clients.all.extend(found),
+                None => clients.unread.push(host.node().to_owned()),
+            }
+        }
+        if clients.all.len() <= names.len() + 1 {
+            // The only node that was read can be the one in question.
+            clients
+                .all
+                .extend(join_all(names.iter().map(|(title, name)| Client::here(title, name))).await);
+        }
+        // A proxy can resolve that name.
+        let own: Option<String> = connection.and_then(|connection| host_of(&connection.server));
+        let own = OptionFuture::from(own.as_ref().map(|name| Client::here("your kubeconfig", name))).await;
+        clients.all.extend(own.filter(|client| !client.addresses.is_empty()));
+        clients
+    }
+
+    /// Says who loses the cluster without the API server of a node, or that this is unknown. `own` has no virtual IP.
+    pub fn dependence(&self, node: &str, own: &[String]) -> Option<String> {
+        let others = || self.all.iter().filter(|client| client.node != node);
+        let is_bound = |client: &&Client| {
+            client.name == node
+                || (!client.addresses.is_empty() && client.addresses.iter().all(|address| own.contains(address)))
+        };
+        let bound: BTreeSet<&String> = others().filter(is_bound).map(|client| &client.title).collect();
+        if !bound.is_empty() {
+            return Some(format!("it is the endpoint of the cluster in {}", list(bound, 5)));
+        }
+        let unknown =
+            others().find(|client| others().all(|same| same.name != client.name || same.addresses.is_empty()))?;
+        Some(format!(
+            "it may be the endpoint of the cluster: no other node that SSH has read resolves {} in {}",
+            unknown.name, unknown.title
+        ))
+    }
+
+    /// Whether a client connects to this address.
+    pub fn uses(&self, address: &String) -> bool {
+        self.all.iter().any(|client| client.addresses.contains(address))
+    }
+}
+
+async fn on_node(host: &Host, names: &[(&str, String)]) -> Option<Vec<Client>> {
+    let input: String = names.iter().flat_map(|(_, name)| [name, "\n"]).collect();
+    let output: Vec<u8> = host
+        .succeed(RESOLVE, input.as_bytes(), Duration::from_secs(30))
+        .await
+        .ok()?;
+    let (all, title) = (sections(&output), format!("the kubelet of {}", host.node()));
+    let text = |name: &str| {
+        all.iter()
+            .find(|section| section.name == name)
+            .map(|section| String::from_utf8_lossy(section.content))
+            .unwrap_or_default()
+    };
+    let client = |(title, name): &(&str, String)| {
+        Client::new(
+            title,
+            name,
+            host.node(),
+            text(name).lines().map(str::to_owned).collect(),
+        )
+    };
+    Some(
+        names
+            .iter()
+            .chain([&(title.as_str(), host_of(&text(""))?)])
+            .map(client)
+            .collect(),
+    )
+}
+
+/// The name or the address in a URL.
+pub fn host_of(url: &str) -> Option<String> {
+    Some(
+        url.parse::<http::Uri>()
+            .ok()?
+            .host()?
+            .trim_matches(['[', ']'])
+            .to_owned(),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_counts_as_other_nodes_resolve_it() {
+        for (name, on_itself, on_worker, wanted) in [
+            ("10.0.0.1", "", "", "it is"),
+            ("cp1", "", "", "it is"),
+            ("api", "", "10.0.0.1", "it is"),
+            ("api", "10.0.0.1", "", "it may be"),
+            ("api", "10.0.0.1", "10.0.0.9", "free"),
+            ("api", "", "10.0.0.1 10.0.0.2", "free"),
+        ] {
+            let all = [("cp1", on_itself), ("w1", on_worker)].map(|(node, found)| {
+                Client::new("", name, node, found.split_whitespace().map(str::to_owned).collect())
+            });
+            let seen = Clients {
+                all: all.into(),
+                unread: Vec::new(),
+            }
+            .dependence("cp1", &["10.0.0.1".to_owned()]);
+            assert!(
+                seen.as_deref().unwrap_or("free").starts_with(wanted),
+                "{name} {on_worker}: {seen:?}"
+            );
+        }
+    }
+}

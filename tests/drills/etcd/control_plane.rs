@@ -1,0 +1,130 @@
+//! `recover` until kubectl works.
+
+use testsupport::{Live, Ran};
+
+use super::{
+    MANIFESTS,
+    faults::{RESTART, RUNTIME, SIGN, SWAP},
+    recover::recover,
+};
+use crate::site::{Site, until};
+
+fn on_all(site: &Site, lines: &str) -> Vec<String> {
+    site.control_plane().iter().map(|node| site.sh(node, lines)).collect()
+}
+
+const AUTHORITIES: &str = "cd /etc/kubernetes/pki; md5sum *ca.* etcd/ca.* sa.*";
+
+/// The kubeconfig of the user has expired too.
+pub fn expired(site: &Site) {
+    let before: Vec<String> = on_all(site, AUTHORITIES);
+    on_all(site, &format!("days=-1; {SIGN}; {RESTART}"));
+    std::fs::write(
+        site.cluster.dir().join("old.conf"),
+        site.sh("cp1", "cat /etc/kubernetes/admin.conf"),
+    )
+    .unwrap();
+    site.broken("api");
+    let ran: Ran = site
+        .incident(
+            "etcd-status recover --sudo",
+            &format!("--yes --kubeconfig=old.conf {}", site.addresses()),
+        )
+        .expect(0);
+    site.works_at_once();
+    site.admin(ran.says("rejects your kubeconfig").stderr.lines().last().unwrap());
+    site.admin("kubectl --kubeconfig=old.conf --tls-server-name=by-hand.example get nodes");
+    assert_eq!(on_all(site, AUTHORITIES), before);
+    on_all(
+        site,
+        "ls /etc/kubernetes/kubectl-upkeep/apiserver.key.*; ! kubeadm certs check-expiration | grep invalid",
+    );
+}
+
+/// Two API servers are always there.
+pub fn renewal(site: &Site) {
+    on_all(site, &format!("days=20; {SIGN}"));
+    let hint: String = site
+        .etcd("")
+        .expect(1)
+        .says("certificates expire on cp1, cp2, cp3")
+        .hint("kubectl etcd-status recover --renew-certs");
+    site.sh("cp2", "mv /etc/kubernetes/pki/front-proxy-ca.key /root");
+    site.paste(&format!("{hint} --dry-run=client"))
+        .says("front-proxy-ca.crt is external");
+    site.sh("cp2", "mv /root/front-proxy-ca.key /etc/kubernetes/pki");
+    let mut live = Live::start(site.shell(&format!("exec {hint} --yes")));
+    while live.is_running() {
+        let open: String =
+            site.admin("for n in 1 2 3; do curl -skm 9 https://10.77.0.1$n:6443/livez/ping & done; wait; sleep 0.5");
+        assert!(open.matches("ok").count() >= 2, "{}", live.said());
+    }
+    eprintln!(
+        "{}",
+        live.finish().expect(0).says("node/cp3 kubelet, kube-apiserver").text()
+    );
+    site.works_at_once();
+    site.etcd("").says_nothing_of("C2");
+}
+
+pub fn after_a_boot(site: &Site) {
+    on_all(site, &format!("{SWAP}; {RESTART}"));
+    site.broken("api");
+    until("the cause", || {
+        site.etcd("")
+            .says_nothing_of("--from")
+            .stdout
+            .contains("because swap is on")
+    });
+    recover(site).says("swap turned off");
+    on_all(
+        site,
+        "sed -i 's/failSwapOn: true/failSwapOn: false/' /var/lib/kubelet/config.yaml",
+    );
+    site.sh("cp1", &format!("{RUNTIME}; {RESTART}"));
+    recover(site).says(if site.is_old {
+        "docker started"
+    } else {
+        "containerd started"
+    });
+}
+
+/// What only a person can repair.
+pub fn wrong_settings(site: &Site) {
+    site.sh("cp1", &format!("echo 'maxPods: many' >>/var/lib/kubelet/config.yaml; sed -i 's/- kube-scheduler$/&\\n    - --typo/' {MANIFESTS}/kube-scheduler.yaml; {RESTART}"));
+    site.broken("api");
+    let ran: Ran = site.etcd("recover --yes --wait=25s").expect(4);
+    ran.says("kubelet does not start")
+        .says("maxPods")
+        .says("do not restore")
+        .says_nothing_of("--from");
+    site.etcd("recover --from=cp1 --confirm=cp1")
+        .expect(3)
+        .says("needs no restore");
+    site.sh("cp1", "sed -i /many/d /var/lib/kubelet/config.yaml");
+    site.follow_hint("cp1", &ran);
+    site.etcd("recover --yes")
+        .expect(4)
+        .says("kube-scheduler does not run")
+        .says("--typo");
+    site.sh("cp1", &format!("sed -i /--typo/d {MANIFESTS}/kube-scheduler.yaml"));
+    recover(site);
+}
+
+/// The data have moved, and `mv` puts the manifests into an older copy.
+pub fn history(site: &Site) {
+    site.spend("");
+    site.sh("cp1", "cd /etc/kubernetes; systemctl stop kubelet; cp -r manifests old; pkill -KILL -x etcd; sleep 1
+         mv /var/lib/etcd /srv/etcd; sed -i 's| path: /var/lib/etcd| path: /srv/etcd|' manifests/etcd.yaml
+         sed -i 's/- kube-apiserver$/&\\n    - --event-ttl=2h/' manifests/kube-apiserver.yaml; touch -d yesterday manifests/*
+         mv manifests old; systemctl start kubelet");
+    site.broken("api");
+    recover(site)
+        .says("only it has /srv/etcd")
+        .says("only it has --event-ttl=2h");
+    site.sh(
+        "cp1",
+        "pgrep -xa kube-apiserver | grep event-ttl; test ! -e /var/lib/etcd",
+    );
+    super::restore::with_etcdutl(site);
+}
