@@ -37,7 +37,7 @@ use crate::{
         options::{OnBlocked, Options, Settings, Verb},
         pod_filter::{ChoosePods, PlacedPod, info},
     },
-    time::{DRY_RUN, READING, Time},
+    time::{DRY_RUN, Time},
 };
 
 /// What will happen to the nodes. Nothing has been changed yet.
@@ -97,7 +97,7 @@ impl Plan {
         // managedFields show who has cordoned a node.
         let locks = Locks::new(&connection.with_managed_fields().client, me, &options.take_over);
         let read = gathered(ui, connection, &options, &locks);
-        let (facts, support) = time.within(READING, read).await?;
+        let (facts, support) = time.reading(read).await?;
         let verb = match support {
             Some(_) if !options.disable_eviction => Verb::Evict,
             _ => Verb::Delete,
@@ -124,9 +124,7 @@ impl Plan {
             let stopping = stopping.map(|pod| (pod.reference(), pod.node.clone())).collect();
             let lists = Lists::new(connection, settings.options.chunk);
             let failing = async { Ok(gather::sandboxes::failing(&lists, stopping).await) };
-            preview
-                .findings
-                .extend(time.within(READING, failing).await?.into_values());
+            preview.findings.extend(time.reading(failing).await?.into_values());
         }
         // A lock of another run comes first: it matters more than everything that this run would do.
         preview
@@ -240,7 +238,7 @@ impl Plan {
             }
             others.map(|()| cordons.denied)
         };
-        let denied = match self.time.within(READING, permitted).await {
+        let denied = match self.time.reading(permitted).await {
             Ok(denied) => denied,
             // Users with read access still get the preview.
             Err(error) if options.dry_run == DryRun::Client && !error.causes().is_empty() => {
@@ -288,7 +286,7 @@ impl Plan {
             return Ok(());
         }
         let prepared = confirm::place_to_save(options, preview, &driver.saving);
-        self.time.within(READING, prepared).await?;
+        self.time.reading(prepared).await?;
         render::preview::findings(ui, important(preview));
         confirm::warn(ui, options, &self.facts, preview);
         confirm::ask(ui, options, preview)

@@ -14,7 +14,7 @@ use crate::{
     plan::{Plan, greet},
     preflight::preview::Preview,
     render::document,
-    time::{BACK, READING, Time},
+    time::{BACK, Time},
 };
 
 const AGENT: Agent = Agent {
@@ -32,7 +32,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     let host = cli.host_options()?;
     let time = Time::new(options.timeout);
     DryRun::warn(cli.dry_run, ui);
-    let connection = time.within(READING, connect(&cli.kube, &AGENT, ui)).await?;
+    let connection = time.reading(connect(&cli.kube, &AGENT, ui)).await?;
     if options.uncordon {
         let back = join(crate::restore(&connection, &options, ui), greet(ui, &connection));
         return time.within(BACK, back.map(|(exit, _)| exit)).await;

@@ -7,9 +7,7 @@ use upkeep::{Error, Exit, Result};
 
 use crate::engine::event::Millis;
 
-/// The end of the phase before the preview, for the message about `--timeout`.
-pub const READING: &str = "the cluster was read";
-/// The same for a dry run.
+/// The end of a dry run, for the message about `--timeout`.
 pub const DRY_RUN: &str = "the dry run ended; nothing was changed";
 /// The same for `--velero`.
 pub const BACKUP: &str = "the Velero backup completed; nothing else was changed";
@@ -41,7 +39,16 @@ impl Time {
     /// Limits work that comes before the first change. `what` completes "--timeout expired before ...".
     pub async fn within<T>(&self, what: &str, work: impl Future<Output = Result<T>>) -> Result<T> {
         let done = tokio::time::timeout(self.left(), work).await;
-        let error = Error::new(Exit::Deadline, format!("--timeout expired before {what}"));
-        done.map_err(|_| if what == READING { error.unchanged() } else { error })?
+        done.map_err(|_| expired(what))?
     }
+
+    /// The same for the phase before the preview.
+    pub async fn reading<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
+        let done = tokio::time::timeout(self.left(), work).await;
+        done.map_err(|_| expired("the cluster was read").unchanged())?
+    }
+}
+
+fn expired(before: &str) -> Error {
+    Error::new(Exit::Deadline, format!("--timeout expired before {before}"))
 }

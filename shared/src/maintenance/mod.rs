@@ -52,6 +52,7 @@ pub struct Maintenance {
     listening: Notify,
     /// A signal or the deadline.
     stop: Cell<Option<Exit>>,
+    stopping: Notify,
     has_begun: Cell<bool>,
     /// See [`Permit::finishing`].
     is_finishing: Cell<bool>,
@@ -72,6 +73,7 @@ impl Maintenance {
             heartbeat: HEARTBEAT,
             listening: Notify::new(),
             stop: Cell::default(),
+            stopping: Notify::new(),
             has_begun: Cell::default(),
             is_finishing: Cell::default(),
             locks: RefCell::default(),
@@ -150,6 +152,7 @@ impl Maintenance {
             () = deadline => Exit::Deadline,
         };
         self.stop.set(Some(exit));
+        self.stopping.notify_waiters();
         if self.is_finishing.get() && exit != Exit::Deadline {
             self.ui
                 .status("interrupted: finishing what has begun; interrupt again to exit now");

@@ -88,6 +88,13 @@ impl<'a> Permit<'a> {
         result
     }
 
+    /// Waits until such work must stop.
+    pub async fn stopped(self) {
+        if self.stop.get().is_none() {
+            self.stopping.notified().await;
+        }
+    }
+
     /// Tells such work when to stop.
     pub fn signal(self) -> &'a Cell<Option<Exit>> {
         &self.0.stop

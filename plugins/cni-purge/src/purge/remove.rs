@@ -1,7 +1,5 @@
 //! The changes, in order: nodes, API objects, and then the wait for kubelets.
 
-use std::time::Duration;
-
 use futures::future::join_all;
 use tokio::sync::{OnceCell, Semaphore};
 use upkeep::{backup::Backup, client::Connection, maintenance::Permit, ssh::Pending, ui::escape};
@@ -126,14 +124,9 @@ impl Run<'_> {
         let work = act::pods::deleted(api, &stopped);
         let work = pending.until("the Terminating pods", work);
         let line = |pods: &str| format!("waiting until kubelet has deleted {pods}");
-        let stopped = async {
-            while permit.check().await.is_ok() {
-                tokio::time::sleep(Duration::from_millis(100)).await;
-            }
-        };
         let found = tokio::select! {
             found = pending.show(self.ui, None, line, work) => found,
-            () = stopped => return Vec::new(),
+            () = permit.stopped() => return Vec::new(),
         };
         found.unwrap_or_else(|error| {
             let text = "cannot check whether kubelet has deleted the Terminating pods";

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::{FutureExt as _, future::LocalBoxFuture, lock::Mutex};
 use kube::Client;
 use upkeep::{
-    Error, Result,
+    Error, Exit, Result,
     client::Connection,
     maintenance::{self, Permit},
     ui::Ui,
@@ -17,25 +17,32 @@ use crate::{
     gather::{in_short, locks::Locks},
 };
 
-struct Lease {
+pub(crate) struct Lease {
     name: String,
     client: Client,
     ui: Ui,
     held: Mutex<Option<Lock>>,
+    /// The exit code if the API server does not say who has it.
+    unanswered: Exit,
 }
 
 /// The Lease `kube-public/kubectl-upkeep-NAME-lock`.
 pub fn lease(connection: &Connection, name: &str, ui: &Ui) -> impl maintenance::Lock + use<> {
-    super::patch::act_as(connection.agent.name);
-    Lease {
-        name: name.to_owned(),
-        client: connection.client.clone(),
-        ui: ui.clone(),
-        held: Mutex::default(),
-    }
+    Lease::new(connection, name, ui, Exit::Failed)
 }
 
 impl Lease {
+    pub(crate) fn new(connection: &Connection, name: &str, ui: &Ui, unanswered: Exit) -> Self {
+        super::patch::act_as(connection.agent.name);
+        Self {
+            name: name.to_owned(),
+            client: connection.client.clone(),
+            ui: ui.clone(),
+            held: Mutex::default(),
+            unanswered,
+        }
+    }
+
     fn locks(&self, run: Permit<'_>) -> Locks {
         Locks::new(&self.client, run.identity(), &run.take_over)
     }
@@ -52,7 +59,7 @@ impl Lease {
                 .unchanged()
                 .caused_by(why)
                 .hint("wait for that run; if it has definitely ended, add --take-over=RUN")),
-            Err(reply) => Err(Error::failed(text).caused_by(reply.text())),
+            Err(reply) => Err(Error::new(self.unanswered, text).caused_by(reply.text())),
         }
     }
 }

@@ -10,7 +10,7 @@ use super::{
     decide::{Skip, Step, order},
 };
 use crate::{
-    drive::lease::lease,
+    drive::lease::Lease,
     roll::Roll,
     rules::options::{Options, PoweredOff},
 };
@@ -65,7 +65,9 @@ impl Permitted<'_> {
                     .then(|| format!("machine-{}", scene.name)),
             });
         for name in BTreeSet::from_iter(names) {
-            self.permit.lock(lease(self.connection, &name, &self.ui)).await?;
+            self.permit
+                .lock(Lease::new(self.connection, &name, &self.ui, Exit::Refused))
+                .await?;
         }
         // etcd-status works without an API server, so it reads no Lease.
         if let Some(scene) = scenes.find(|scene| scene.affects_control_plane(self.options)) {

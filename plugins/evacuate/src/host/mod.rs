@@ -47,7 +47,7 @@ use crate::{
         host::{HostOptions, Operation},
         options::Options,
     },
-    time::{READING, Time},
+    time::Time,
 };
 
 /// One run.
@@ -139,7 +139,7 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
 impl Work<'_> {
     async fn run(&mut self) -> Result<()> {
         let time = self.time;
-        let scenes = time.within(READING, self.first_look()).await?;
+        let scenes = time.reading(self.first_look()).await?;
         if scenes.is_empty() {
             self.ui.status("No resources found");
             return Ok(());
@@ -148,7 +148,7 @@ impl Work<'_> {
             return time.within("all images were removed", self.prune(&scenes)).await;
         }
         let mut jobs = self.jobs(scenes)?;
-        let namespaces = time.within(READING, self.preview(&jobs)).await?;
+        let namespaces = time.reading(self.preview(&jobs)).await?;
         let velero = self.options.velero.plan(self.connection, &namespaces, &self.ui).await?;
         let Some(permit) = self.run.begin(self.questions(&jobs)).await? else {
             self.ui.status("nothing was changed (dry run)");

@@ -14,7 +14,7 @@ use super::Plan;
 use crate::{
     confirm,
     render::{self, document},
-    time::{BACKUP, READING},
+    time::BACKUP,
 };
 
 impl Plan {
@@ -53,7 +53,7 @@ impl Plan {
         let namespaces: BTreeSet<String> = self.pods().into_iter().filter_map(|pod| pod.namespace).collect();
         let planned = self
             .time
-            .within(READING, velero.plan(&self.driver.connection, &namespaces, ui))
+            .reading(velero.plan(&self.driver.connection, &namespaces, ui))
             .await
             .inspect_err(report)?;
         if let Some(backup) = planned.filter(|_| options.dry_run == DryRun::None) {
