@@ -56,8 +56,8 @@ pub fn renewal(site: &Site) {
     let mut live = Live::start(site.shell(&format!("exec {hint} --yes")));
     while live.is_running() {
         let open: String =
-            site.admin("for n in 1 2 3; do curl -skm 9 https://10.77.0.1$n:6443/livez/ping & done; wait; sleep 0.5");
-        assert!(open.matches("ok").count() >= 2, "{}", live.said());
+            site.admin("for n in 1 2 3; do curl -skm 9 https://10.77.0.1$n:6443/version & done; wait; sleep 0.5");
+        assert!(open.matches("gitVersion").count() >= 2, "{}", live.said());
     }
     eprintln!(
         "{}",
