@@ -47,6 +47,7 @@ fn a_user_and_a_password() {
         look(&etcd, &[login, &["move-leader", "--yes"]].concat()).expect(0);
     }
     look(&etcd, &["move-leader", "--yes"]).expect(1).says("add --etcd-user");
+    look(&etcd, &[]).says_nothing_of("this is the metrics port");
     look(&etcd, &["--user=root:wrong"])
         .expect(1)
         .says("UNKNOWN")

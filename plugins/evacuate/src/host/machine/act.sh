@@ -53,6 +53,8 @@ reset() { # socket, the folder of etcd or nothing, and the arguments of release
 	logged kubeadm reset --force --skip-phases=remove-etcd-member --kubeconfig="$work/none" --cri-socket="$1"
 	# kubeadm only warns about its failures.
 	left=$(pod_containers) && [ -z "$left" ] || fail "kubeadm reset has left containers: $(grep -i 'fail' "$work/log" | tail -c 500)"
+	# Releases before 1.29 do not know it.
+	rm -f /etc/kubernetes/super-admin.conf
 	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
 }
 
