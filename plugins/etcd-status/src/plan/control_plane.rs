@@ -7,7 +7,7 @@ use upkeep::{Error, Result};
 use super::{Node, Planner, Task};
 use crate::{
     decide::chain,
-    facts::control_plane::{COMPONENTS, LEAVES},
+    facts::control_plane::{COMPONENTS, LEAVES, Query},
 };
 
 /// For so long after the last repair, a control plane can still be starting, and electing its leaders.
@@ -123,9 +123,19 @@ impl Planner<'_> {
         can_start
     }
 
-    /// The pods that hold old certificates. An empty list ends the back-off of one that has crashed.
+    /// The pods that hold old certificates or connections. An empty list ends the back-off of one that has crashed.
     fn to_restart(&self, node: &Node, is_rewound: bool) -> Option<Vec<&'static str>> {
         let (plane, tasks) = (&node.local.control_plane, self.tasks(node));
+        let has_waited: bool =
+            self.plan.steps.is_empty() && (self.history.steps.is_empty() || self.history.elapsed > PROMPTLY);
+        // After an outage of its member, it pauses for up to two minutes before it connects again.
+        let misses_etcd: bool = has_waited
+            && self.cluster.is_stacked
+            && plane
+                .started
+                .get(COMPONENTS[0])
+                .is_some_and(|started| plane.now - started > 60)
+            && matches!(plane.answers.get(&Query::Ready), Some(Err(why)) if why.contains("[-]etcd"));
         let is_stale = |name: &&'static str| {
             let is_issued = tasks
                 .iter()
@@ -138,14 +148,13 @@ impl Planner<'_> {
                 .started
                 .get(*name)
                 .is_some_and(|started| written.any(|time| (started + 3..=plane.now).contains(time)));
-            (is_rewound || is_issued || is_older)
+            (is_rewound || is_issued || is_older || (misses_etcd && *name == COMPONENTS[0]))
                 && !tasks
                     .iter()
                     .any(|task| matches!(task, Task::Restart(names) if names.contains(name)))
         };
         let names: Vec<&'static str> = COMPONENTS.into_iter().filter(is_stale).collect();
-        let is_late: bool = self.plan.steps.is_empty()
-            && (self.history.steps.is_empty() || self.history.elapsed > PROMPTLY)
+        let is_late: bool = has_waited
             && COMPONENTS
                 .iter()
                 .any(|name| plane.has(name) && !plane.started.contains_key(*name))

@@ -142,14 +142,14 @@ impl Planner<'_> {
                 () => STARTING,
             };
             // Its cause can be gone, while the kubelet still pauses.
-            if !has_steps
+            let is_repaired: bool = self.tasks(&node).iter().any(|task| matches!(task, Task::Issue(_)));
+            let is_late: bool = !has_steps && self.tasks(&node).is_empty() && self.history.elapsed > PROMPTLY;
+            if (is_repaired || is_late)
                 && !node.local.is_running
                 && patience != PROMPTLY
-                && self.tasks(&node).is_empty()
-                && self.history.elapsed > PROMPTLY
                 && self.kubelet_obstacle(&node).is_none()
             {
-                self.on(&node, Task::StartKubelet);
+                self.once(&node, Task::StartKubelet);
             }
             if can_work && (has_steps || self.history.elapsed < patience) {
                 starting.push(node.name);
