@@ -18,7 +18,9 @@ fn lose_quorum(site: &Site) {
 /// Runs the restore that the documented command prints.
 #[track_caller]
 fn follow_ranking(site: &Site, wanted: &str) {
-    let ranked = site.incident("etcd-status recover --sudo", &site.addresses()).expect(3);
+    let ranked = site.incident("etcd-status recover --sudo", &format!("--yes {}", site.addresses()));
+    // If the kubelet has not tried the damaged member yet, `recover` first starts it.
+    assert!(matches!(ranked.code, Some(3 | 4)));
     let line: String = ranked
         .says("survivor 1: cp")
         .hint("kubectl etcd-status recover --from=");
