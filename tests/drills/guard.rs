@@ -133,7 +133,8 @@ pub fn every_command(site: &Site) {
         // doctor reports the problem that it has not repaired.
         let ran = site.run(&format!("{line} --dry-run=client --yes"));
         assert!(ran.code == Some(i32::from(line == FIX)), "{}", ran.text());
-        agree_and_interrupt(site, &line, answer);
+        // With this flag, finalize would not ask.
+        agree_and_interrupt(site, &line.replace(" --force-up-to=strip", ""), answer);
         let after: Vec<String> = state(site);
         assert!(
             before == after,
