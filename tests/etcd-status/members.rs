@@ -108,8 +108,8 @@ fn m6_client_port_in_a_peer_url() {
     let wrong = etcd.peer_url(4).replace(":2380", ":2379");
     etcd.ctl(&["member", "add", "cp4", &format!("--peer-urls={wrong}")]);
     let ran = look(&etcd, &[]).expect(1);
-    ran.says(&format!("the peer URL {wrong} of "))
-        .says(&format!("--peer-urls={}", etcd.peer_url(4)));
+    ran.says(&format!("the peer URL {wrong} of "));
+    assert!(ran.hint("kubectl etcd-status update").contains(&etcd.peer_url(4)));
 }
 
 /// The ID of a started member.

@@ -11,10 +11,12 @@ use super::{Work, facts::Kubeadm};
 
 impl Work<'_> {
     pub(super) async fn read_kubeadm(&self) -> Result<Kubeadm> {
-        let (config, info, mut kubelet) = try_join!(
+        let (config, info, mut kubelet, _) = try_join!(
             self.setting("kube-system", "kubeadm-config", "ClusterConfiguration"),
             self.setting("kube-public", "cluster-info", "kubeconfig"),
             self.setting("kube-system", "kubelet-config", "kubelet"),
+            // The check of the endpoint would skip it if it is unreadable.
+            self.setting("kube-system", "kube-proxy", "kubeconfig.conf"),
         )?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let minor: Option<u32> = text(&config["kubernetesVersion"])

@@ -156,7 +156,7 @@ fn known(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<Reas
     let is_uncertain = matches!(context.verdict, Verdict::Split | Verdict::Lost | Verdict::Unknown);
     let hint = match fix {
         // Any member can tell another one that it was removed.
-        Fix::Join if is_uncertain || context.is_listed(machine) => context.rejoin(COMPARE, &machine.node),
+        Fix::Join if is_uncertain || context.is_listed(machine) => context.for_kubeadm(COMPARE.to_owned()),
         Fix::Join => context.for_kubeadm(context.change("add it again", &["add", &machine.node])),
         Fix::Other(hint) => hint.replace("NODE", &machine.node),
         Fix::Manifest(hint) => context.for_kubeadm(hint.replace("NODE", &machine.node)),

@@ -209,7 +209,7 @@ mod tests {
                 .and_then(|found| found.hint)
                 .unwrap_or_default()
         };
-        assert!(hint("https://10.0.0.3:2379").ends_with(" 3 --peer-urls=https://10.0.0.3:2380'"));
-        assert!(hint("https://$(id):2379").ends_with(" 3 --peer-urls=https://HOST:2380'"));
+        assert!(hint("https://10.0.0.3:2379").ends_with("update 3 https://10.0.0.3:2380'"));
+        assert!(hint("https://$(id):2379").ends_with("update 3 https://HOST:2380'"));
     }
 }

@@ -72,11 +72,7 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
     for ((is_ca, has_expired), all) in of {
         let (names, nodes): (BTreeSet<&str>, BTreeSet<&str>) = all.iter().map(|(_, name, node)| (*name, *node)).unzip();
-        let (id, verb) = if has_expired {
-            ("C1", "have expired")
-        } else {
-            ("C2", "expire")
-        };
+        let verb: &str = if has_expired { "have expired" } else { "expire" };
         let first: String = date(all.iter().map(|(end, ..)| *end).min().unwrap_or_default());
         let evidence = format!(
             "certificates {verb} on {}, the first on {first}: {}",
@@ -89,7 +85,11 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
         } else {
             context.issue(has_expired)
         };
-        findings.push(Finding::new(id, Level::Warn, evidence).hint(hint));
+        let finding: Finding = match has_expired {
+            true => Finding::new("C1", Level::Warn, evidence),
+            false => Finding::new("C2", Level::Warn, evidence),
+        };
+        findings.push(finding.hint(hint));
     }
 }
 

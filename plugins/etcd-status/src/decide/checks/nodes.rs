@@ -119,10 +119,10 @@ pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
         if !context.rows.members.iter().any(is_here) {
             let evidence = format!("control plane node {} has no etcd member", node.name);
             let hint = match has_pod(node) {
-                true => COMPARE,
-                false => "join it again",
+                true => context.for_kubeadm(COMPARE.to_owned()),
+                false => context.rejoin("join it again", &node.name),
             };
-            findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.rejoin(hint, &node.name)));
+            findings.push(Finding::new("M4", Level::Warn, evidence).hint(hint));
         }
     }
 }

@@ -242,7 +242,11 @@ impl Raw {
             ))
         });
         ControlPlane {
-            manifests: COMPONENTS.map(|name| (name, self.manifests(name))).into(),
+            manifests: COMPONENTS
+                .map(|name| (name, self.manifests(name)))
+                .into_iter()
+                .filter(|(_, found)| !found.is_empty())
+                .collect(),
             written: written.collect(),
             now: self.clocks.last().copied().unwrap_or_default(),
             ..self.control_plane.clone()

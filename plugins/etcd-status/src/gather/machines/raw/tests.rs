@@ -100,7 +100,7 @@ fn manifests_that_were_moved() {
         ]
     );
     assert_eq!((local.flag("name"), local.wal().as_str()), (Some("cp1"), "/wal"));
-    assert_eq!(raw.missing(&local), ["/wal"]);
+    assert_eq!(raw.missing(&local), ["/wal", "/etc/kubernetes/manifests-20230310"]);
 }
 
 #[test]
