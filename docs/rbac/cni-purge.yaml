@@ -26,7 +26,7 @@ rules:
     resourceNames: [kubeadm-config, kube-flannel-cfg, canal-config]
     verbs: [get]
   - apiGroups: [crd.projectcalico.org, projectcalico.org]
-    resources: [ippools]
+    resources: [ippools, ipamblocks]
     verbs: [list]
   # Whether the API server accepts the tokens of CNI plugins. A TokenReview is a question, and is not stored.
   - apiGroups: [authentication.k8s.io]

@@ -20,12 +20,17 @@ pub static DRILLS: &[Drill] = &[
     drill("deleted-node", ALL, nodes::reset::deleted_worker),
     drill("dead-node", ALL, nodes::drain::dead),
     drill("probe", ALL, network::doctor::probe),
+    drill("ping-only", ALL, network::symptoms::only_icmp),
+    drill("blocked-bgp", CALICO, network::symptoms::blocked_bgp),
+    drill("full-pool", ALL, network::symptoms::full_pool),
+    drill("chosen-link", "new-single", network::doctor::chosen_link),
     drill("moved-plugins", ALL, network::doctor::moved_plugins),
     drill("expired-token", CALICO, network::doctor::expired_token),
     drill("tun-device", CALICO, network::doctor::tun_device),
     drill("legacy-rules", CALICO, network::doctor::legacy_rules),
     drill("remove-cni", ALL, network::removal::installed),
     drill("rescue-cni", ALL, network::removal::deleted_first),
+    drill("lost-operator", "new-single", network::removal::operator_first),
     drill("defrag", "three", etcd::members::different_sizes),
     drill("members", "three", etcd::members::moved_removed_and_added),
     drill("dead-member", "three", etcd::members::dead),
@@ -77,6 +82,9 @@ pub static DRILLS: &[Drill] = &[
     drill("to-cilium", CALICO, network::cilium::moves).needs("cilium"),
     drill("guard", "new-three", guard::every_command).needs("cilium"),
     drill("via-pod", "bare", network::via_pod::sees_the_same),
+    drill("dual-stack", "bare", network::symptoms::dual_stack),
+    drill("from-flannel", "bare", network::cilium::from_flannel).needs("cilium old"),
+    drill("move-back", "new-single", network::cilium::back).needs("cilium"),
     drill("to-cilium-cut", "bare", network::cilium::interrupted).needs("cilium"),
     drill("remove-cilium", "bare", network::cilium::removal).needs("cilium"),
 ];
@@ -86,8 +94,8 @@ pub struct Drill {
     /// Names of [`CLUSTERS`], or halves of them.
     pub clusters: &'static str,
     pub run: fn(&Site),
-    /// An argument of `build.sh`.
-    pub needs: Option<&'static str>,
+    /// Arguments of `build.sh`.
+    pub needs: &'static str,
 }
 
 const fn drill(name: &'static str, clusters: &'static str, run: fn(&Site)) -> Drill {
@@ -95,15 +103,12 @@ const fn drill(name: &'static str, clusters: &'static str, run: fn(&Site)) -> Dr
         name,
         clusters,
         run,
-        needs: None,
+        needs: "",
     }
 }
 
 impl Drill {
     const fn needs(self, part: &'static str) -> Self {
-        Self {
-            needs: Some(part),
-            ..self
-        }
+        Self { needs: part, ..self }
     }
 }

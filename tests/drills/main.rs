@@ -111,7 +111,7 @@ fn all(clusters: &str, drills: &str, continues: bool) -> Result<()> {
     );
     let parts: BTreeSet<&str> = left
         .iter()
-        .flat_map(|(cluster, drill)| cluster.split('-').take(1).chain(drill.needs))
+        .flat_map(|(cluster, drill)| cluster.split('-').take(1).chain(drill.needs.split_whitespace()))
         .collect();
     let build = Path::new(env!("CARGO_MANIFEST_DIR")).join("../testbed/build.sh");
     ensure!(

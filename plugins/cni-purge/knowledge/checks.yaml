@@ -108,7 +108,7 @@
   meaning: >-
     The container runtime cannot remove the network of a pod, because the CNI plugin fails. The kubelet tries it again for ever,
     and the pod stays Terminating. `doctor` finds such pods in Events of the last hour. INFO if the addresses of many removed
-    pods may still be reserved. CRIT if the node has no free address left.
+    pods may still be reserved. CRIT if no address is free; the finding counts the used and the leaked ones.
   fix: >-
     Repair the plugin first; another finding names the reason. If its CNI was removed, `kubectl cni-purge CNI --rescue --sudo`
     stops the pods. Do not delete the CNI configuration or the network namespaces of pods: then the runtime cannot remove them
@@ -316,7 +316,7 @@
   title: Packets between pods get lost
   levels: CRIT
   meaning: >-
-    With --probe, pods send small and full-size packets to pods on other nodes, and nodes to their own pods. The finding names
+    With --probe, pods send ICMP, TCP, UDP and full-size packets to pods on other nodes, and nodes to their own pods. The finding names
     where a lost one has stopped: a link, a route, proxy_arp, forwarding, a filter rule, an address conflict, or the MTU.
   fix: Follow the hint, and probe again. One cause can hide the next.
   sources: [https://kubernetes.io/docs/concepts/services-networking/]
@@ -336,3 +336,31 @@
   meaning: With --probe, a pod on each node asks the DNS Service of the cluster for the name of its address.
   fix: Start the pods of DNS, or read their log.
   sources: [https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/]
+
+- id: C33
+  title: Network of a node is not ready
+  levels: CRIT
+  meaning: The kubelet reports that its runtime has no CNI. The node is NotReady, and no pod is scheduled there.
+  fix: Install a CNI, or solve the finding that the hint names.
+  sources: [https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/]
+
+- id: C34
+  title: Pods get no sandbox
+  levels: CRIT
+  meaning: A kubelet has failed to connect pods, and they still have no address. They stay in ContainerCreating.
+  fix: Solve the finding that the hint names, or read the Events of the pod.
+  sources: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/]
+
+- id: C35
+  title: Service of the cluster is not Ready
+  levels: CRIT
+  meaning: A pod of DNS, kube-proxy or Typha is not Ready.
+  fix: Solve the finding that the hint names, or read the Events of the pod.
+  sources: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/]
+
+- id: C36
+  title: BGP has no session
+  levels: CRIT
+  meaning: The agent of a node is not Ready, and has no connection on TCP port 179. It learns no routes to other pods.
+  fix: Allow that port between all nodes, in firewalls and security groups. A restart does not help.
+  sources: [https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements]

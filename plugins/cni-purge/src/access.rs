@@ -158,6 +158,10 @@ impl Access {
         })
     }
 
+    pub fn local(&self, node: &str) -> Option<&Local> {
+        self.locals().find_map(|(name, local)| (name == node).then_some(local))
+    }
+
     /// The connection to the machine that was read.
     pub fn host(&self, node: &str) -> Option<Host> {
         let machine = self.machines.iter().find(|machine| machine.node == node)?;

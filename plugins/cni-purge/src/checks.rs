@@ -75,6 +75,10 @@ mod tests {
         let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
         let files = files.filter(|file| file.is_file());
         let mut used = BTreeSet::from(PROBED.map(str::to_owned));
+        used.extend(ids_in(concat!(
+            include_str!("symptoms/read.rs"),
+            include_str!("symptoms/explain.rs")
+        )));
         for file in files {
             let text = fs::read_to_string(file).unwrap();
             let code = text.split("#[cfg(test)]").next().unwrap_or_default();

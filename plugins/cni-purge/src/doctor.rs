@@ -14,11 +14,12 @@ use crate::{
         doctor::{Repair, examine},
         unread::{Unread, unread},
     },
-    probe::{Kind, Probe},
+    probe::{Kind, Probe, Report},
     render::{
         self,
         doctor::{Extras, Repaired},
     },
+    symptoms,
 };
 
 /// The checks that ask CNI plugins, or the API server about them.
@@ -49,7 +50,7 @@ impl Doctor<'_> {
         let diagnosis = self.examine(access).await?;
         let mut checks: Vec<&str> = diagnosis.repairs.iter().map(|repair| repair.id).collect();
         checks.dedup();
-        let exit = self.show(access, diagnosis, None).await?;
+        let exit = self.show(access, diagnosis, None, None).await?;
         if !checks.is_empty() && !self.cli.no_ssh {
             self.ui
                 .hint(&format!("to repair {}: '{}'", list(checks, 6), rerun(["--fix"])));
@@ -74,54 +75,79 @@ impl Doctor<'_> {
         if PLUGIN_CHECKS.into_iter().any(|id| self.is_wanted(id)) {
             Box::pin(access.read_plugins(cli, ui, catalogue)).await;
         }
-        let (mut findings, mut repairs) = examine(
+        let (findings, repairs) = examine(
             &access.machines,
             &access.cluster,
             catalogue,
             &cli.chosen_nodes(),
             &cli.flags(),
         );
-        findings.retain(|finding| self.is_wanted(finding.id));
-        repairs.retain(|repair| self.is_wanted(repair.id));
-        Ok(Diagnosis {
+        let mut diagnosis = Diagnosis {
             findings,
             repairs,
             unread: unread(&access.machines, &access.cluster),
-        })
+        };
+        // Without an API server, each request would take its whole time again.
+        if !access.cluster.unread.contains_key("nodes") {
+            Box::pin(symptoms::add(access, &cli.chosen_nodes(), cli.timeout, &mut diagnosis)).await?;
+        }
+        diagnosis.findings.retain(|finding| self.is_wanted(finding.id));
+        diagnosis.repairs.retain(|repair| self.is_wanted(repair.id));
+        Ok(diagnosis)
     }
 
-    /// With `--probe`, it first sends the packets.
-    pub async fn show(&self, access: &Access, diagnosis: Diagnosis, repairs: Option<&[Repaired]>) -> Result<Exit> {
+    /// Each of `fresh` starts a new pod. `--only` chooses repairs, but does not turn off their proof.
+    pub async fn probe(&self, access: &Access, fresh: &[&str]) -> Result<Report> {
+        let is_proof = |id: &str| {
+            self.cli.fix && id == Kind::PodToPod.check() && !self.cli.skip.iter().any(|skipped| skipped == id)
+        };
+        let kinds: Vec<Kind> = Kind::USUAL
+            .into_iter()
+            .filter(|kind| self.is_wanted(kind.check()) || is_proof(kind.check()))
+            .collect();
+        let nodes: Vec<&str> = access.locals().map(|(name, _)| name).collect();
+        if kinds.is_empty() {
+            return Ok(Report::default());
+        }
+        Probe {
+            access,
+            ui: self.ui,
+            limit: self.cli.timeout,
+            kinds: &kinds,
+            nodes: &nodes,
+            fresh,
+        }
+        .run()
+        .await
+    }
+
+    /// With `--probe`, it first sends the packets, unless repairs have their `proof`.
+    pub async fn show(
+        &self,
+        access: &Access,
+        diagnosis: Diagnosis,
+        repairs: Option<&[Repaired]>,
+        mut proof: Option<Report>,
+    ) -> Result<Exit> {
         let Diagnosis {
             mut findings,
             mut unread,
             ..
         } = diagnosis;
         let mut extras = Extras { repairs, packets: None };
-        if self.cli.probe {
-            let kinds: Vec<Kind> = Kind::USUAL
-                .into_iter()
-                .filter(|kind| self.is_wanted(kind.check()))
-                .collect();
-            let nodes: Vec<&str> = access.locals().map(|(name, _)| name).collect();
-            let probe = Probe {
-                access,
-                ui: self.ui,
-                limit: self.cli.timeout,
-                kinds: &kinds,
-                nodes: &nodes,
-                fresh: None,
-            };
-            let report = Box::pin(probe.run()).await?;
+        if self.cli.probe && proof.is_none() {
+            proof = Some(self.probe(access, &[]).await?);
+        }
+        if let Some(report) = proof {
             findings.extend(report.findings);
-            findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
             unread.extend(report.unread);
             extras.packets = Some(report.packets);
         }
+        symptoms::explain(&mut findings);
         let has_failed = repairs
             .into_iter()
             .flatten()
-            .any(|repair| !["fixed", "planned"].contains(&repair.state));
+            .any(|repair| !["fixed", "applied", "planned"].contains(&repair.state));
         let exit = match has_failed || findings.iter().any(|finding| finding.level >= Level::Warn) {
             true => Exit::Failed,
             false => completeness(&unread),

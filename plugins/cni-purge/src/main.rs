@@ -11,6 +11,8 @@ mod purge;
 mod render;
 mod replace;
 mod run;
+mod symptoms;
+mod traffic;
 
 use std::process::ExitCode;
 

@@ -74,8 +74,9 @@ pub async fn remove(
     let mut preview = Preview::new(&removal, &access.machines, objects.as_ref());
     let installed = match (connection, &mut objects) {
         (Some(connection), Some(objects)) if mode == Mode::Uninstall => {
-            let installed =
+            let (installed, refusals) =
                 Installed::read(cli, connection, &removal, &access.machines, &preview, objects, false).await?;
+            refuse(title, refusals)?;
             preview.objects = objects.names();
             preview.uninstall = Some(installed.preview(ui, &preview).await?);
             Some(installed)

@@ -41,8 +41,8 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
             })
             .await
         }
-        Wanted::Remove(..) if cli.removal.replace_with.is_some() => {
-            Box::pin(replace::run(cli, ui, &catalogue(cli)?)).await
+        Wanted::Remove(cni, _) if cli.removal.replace_with.is_some() => {
+            Box::pin(replace::run(cli, ui, &catalogue(cli)?, cni)).await
         }
         Wanted::Explain(word) => explain(cli, ui, word),
         Wanted::Remove(cni, mode) => purge::run(cli, ui, &catalogue(cli)?, cni, mode).await,

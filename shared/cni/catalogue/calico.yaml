@@ -73,7 +73,8 @@
     - projectcalico.org/ippool-finalizer
     - projectcalico.org/tier-controller
     - migration.projectcalico.org/v1-crd-cleanup
-  # Of the manifests, also those for Typha, etcd, the API server and the CSI driver. The operator deletes its own objects.
+  # Of the manifests, also those for Typha, etcd, the API server and the CSI driver. Those in calico-system outlast an
+  # operator that was deleted first.
   objects:
     validatingwebhookconfigurations.admissionregistration.k8s.io: [calico-webhooks]
     validatingadmissionpolicies.admissionregistration.k8s.io: [protect-builtin-tiers.projectcalico.org]
@@ -87,10 +88,12 @@
       - kube-system/calico-kube-controllers
       - kube-system/calico-typha
       - kube-system/calico-webhooks
+      - calico-system/calico-kube-controllers
+      - calico-system/calico-typha
       - calico-apiserver/calico-apiserver
     daemonsets.apps: [calico-system/csi-node-driver]
-    services: [kube-system/calico-typha, kube-system/calico-webhooks, calico-apiserver/calico-api]
-    poddisruptionbudgets.policy: [kube-system/calico-kube-controllers, kube-system/calico-typha]
+    services: [kube-system/calico-typha, calico-system/calico-typha, kube-system/calico-webhooks, calico-apiserver/calico-api]
+    poddisruptionbudgets.policy: [kube-system/calico-kube-controllers, kube-system/calico-typha, calico-system/calico-typha]
     networkpolicies.networking.k8s.io: [calico-apiserver/allow-apiserver]
     configmaps: [kube-system/calico-config]
     secrets: [kube-system/calico-etcd-secrets]
@@ -100,11 +103,16 @@
       - kube-system/calico-cni-plugin
       - kube-system/calico-kube-controllers
       - kube-system/calico-webhooks
+      - calico-system/calico-node
+      - calico-system/calico-cni-plugin
+      - calico-system/calico-kube-controllers
+      - calico-system/calico-typha
       - calico-apiserver/calico-apiserver
     clusterroles.rbac.authorization.k8s.io:
       - calico-node
       - calico-cni-plugin
       - calico-kube-controllers
+      - calico-typha
       - calico-tier-getter
       - calico-webhooks
       - calico-crds
@@ -114,6 +122,7 @@
       - calico-node
       - calico-cni-plugin
       - calico-kube-controllers
+      - calico-typha
       - calico-tier-getter
       - calico-webhooks
       - calico-apiserver-access-crds

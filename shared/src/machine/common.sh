@@ -33,6 +33,17 @@ saver() {
 	echo "$1-$2-save"
 }
 
+# lender PROGRAM: if the machine lacks a program for legacy rules, as RHEL 8 does, the words that run it in a container. That has
+# to control the machine anyway: it has CAP_SYS_ADMIN, bit 21, in the namespaces of the machine.
+lender() {
+	case $1 in *-legacy-*) ! command -v "$1" >/dev/null || return 0 ;; *) return 0 ;; esac
+	grep -slxE 'calico-node|calico|kube-proxy' /proc/[0-9]*/comm | while IFS=/ read -r _ _ pid _; do
+		[ "$(readlink "/proc/$pid/ns/net" "/proc/$pid/ns/user")" = "$(readlink /proc/self/ns/net /proc/self/ns/user)" ] &&
+			grep -Eq '^CapEff:.*[2367abef].{5}$' "/proc/$pid/status" &&
+			timeout 5 nsenter -t "$pid" -m -p -- "${1%-*}" -V </dev/null >/dev/null && echo "nsenter -t $pid -m -p --" && break
+	done 2>/dev/null
+}
+
 # read_machine [SOCKET]: the sections of `Machine`. The argument is that of find_socket.
 read_machine() {
 	section clock '' "$(date +%s)"

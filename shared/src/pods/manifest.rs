@@ -7,6 +7,21 @@ use super::Role;
 
 /// The run that has created an object.
 pub const RUN: &str = "kubectl-upkeep/run";
+/// Systems whose libraries are in /lib64 also on arm64.
+const WITH_LIB64: [&str; 12] = [
+    "Red Hat",
+    "CentOS",
+    "Rocky",
+    "Alma",
+    "Oracle",
+    "Fedora",
+    "Amazon",
+    "SUSE",
+    "Euler",
+    "Anolis",
+    "Kylin Linux",
+    "Flatcar",
+];
 const PATH: &str = "/usr/bin:/node-bin:/bin:/usr/sbin:/sbin";
 
 /// The image of a pod of `kube-system` that controls its node anyway. Tenants can put any other image on a node, and its
@@ -38,10 +53,10 @@ pub fn pod(node: &Node, role: Role, image: &str, run: &str, seconds: u64) -> Val
     let (status, is_host) = (node.status.clone().unwrap_or_default(), role == Role::Host);
     // In many images, /bin is a link to /usr/bin. Runtimes would create a missing /lib64 on the node.
     let mut folders: Vec<(&str, &str)> = vec![("usr", "/usr"), ("bin", "/node-bin"), ("lib", "/lib")];
-    if status
-        .node_info
-        .is_some_and(|info| ["amd64", "ppc64le"].contains(&info.architecture.as_str()))
-    {
+    if status.node_info.is_some_and(|info| {
+        ["amd64", "ppc64le"].contains(&info.architecture.as_str())
+            || (info.architecture == "arm64" && WITH_LIB64.iter().any(|system| info.os_image.contains(system)))
+    }) {
         folders.push(("lib64", "/lib64"));
     }
     let mounts: Value = folders

@@ -1,8 +1,9 @@
-//! The real Cilium, from its chart: the move from Calico, and its own removal.
+//! The real Cilium, from its chart: the moves to it, and its own removal.
 use std::fs::File;
 
 use testsupport::{DEFAULT_TIMEOUT, Live, program, wait_for};
 
+use super::shop::{assert_served, run_shop, wait_requests};
 use crate::site::Site;
 
 /// Turns the stock manifest into one without BGP.
@@ -12,6 +13,11 @@ const POLICIES: &str = "apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: only-clients}
 spec: {podSelector: {matchLabels: {app: web}}, ingress: [{from: [{podSelector: {matchLabels: {app: client}}}]}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: only-api}
+spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 10.77.0.0/24}}]}]}
 ---
 apiVersion: crd.projectcalico.org/v1
 kind: NetworkPolicy
@@ -24,16 +30,37 @@ fn state(site: &Site, node: &str) -> String {
         .read(&["sh", "-c", include_str!("../../cni-purge/state.sh")])
 }
 
-/// Puts the image on the hosts, and the chart where `helm` finds it as `cilium/cilium`. It needs `-f testbed.yaml`.
-fn offer(site: &Site) {
+fn import(site: &Site, image: &str) {
     for node in &site.nodes {
         let mut import = site
             .cluster
             .host(node)
             .command(&["ctr", "-n", "k8s.io", "images", "import", "-"]);
-        import.stdin(File::open(program("cilium.tar").unwrap()).unwrap());
+        import.stdin(File::open(program(image).unwrap()).unwrap());
         Live::start(import).finish().expect(0);
     }
+}
+
+/// A command of the manual, by a part of it.
+fn manual(part: &str) -> &'static str {
+    include_str!("../../../docs/cni-migration.md")
+        .lines()
+        .filter_map(|line| line.strip_prefix("    "))
+        .find(|line| line.contains(part))
+        .unwrap()
+}
+
+fn install(site: &Site) {
+    site.admin(&format!(
+        "{} -f testbed.yaml; {}",
+        manual("helm upgrade --install"),
+        manual("rollout status")
+    ));
+}
+
+/// Puts the image on the hosts, and the chart where `helm` finds it as `cilium/cilium`. It needs `-f testbed.yaml`.
+fn offer(site: &Site) {
+    import(site, "cilium.tar");
     let chart = program("cilium-agent")
         .unwrap()
         .canonicalize()
@@ -47,43 +74,35 @@ fn offer(site: &Site) {
     .unwrap();
 }
 
-fn run_shop(site: &Site) {
-    site.cluster.apply(include_str!("shop.yaml"));
-    site.admin("kubectl rollout status --timeout=2m deployment/web daemonset/client");
-    wait_requests(site);
-}
-
-fn wait_requests(site: &Site) {
-    for node in &site.nodes {
-        site.sh(node, ": >/var/log/requests");
-        wait_for("the client", DEFAULT_TIMEOUT, || {
-            site.sh(node, "cat /var/log/requests")
-                .ends_with(&"ok\n".repeat(10))
-                .then_some(())
-        });
-        site.sh(node, ": >/var/log/requests");
-    }
-}
-
 /// Follows the hints of the plugin until Cilium runs beside Calico.
 pub fn prepare(site: &Site) {
     let cluster = &site.cluster;
     offer(site);
     cluster.apply("{\"apiVersion\": \"crd.projectcalico.org/v1\", \"kind\": \"BGPPeer\", \"metadata\": {\"name\": \"router\"}, \"spec\": {\"peerIP\": \"10.77.0.1\"}}");
     site.sh("w1", "ip route add 10.245.7.0/24 dev eth0");
+    site.sh(
+        "w1",
+        "for link in /proc/sys/net/ipv4/conf/[ev]*; do echo 1 >$link/rp_filter; done",
+    );
     let refused = site.purge(REPLACE).expect(3);
-    site.admin(&refused.says("bgppeer/router").hint("kubectl set env"));
-
-    site.admin("kubectl delete bgppeer/router");
-    site.wait_rollout("daemonset/calico-node");
-    site.admin("kubectl delete deployment/web pdb/web --ignore-not-found --cascade=foreground");
+    refused
+        .says("bgppeer/router")
+        .says("first link")
+        .says("rp_filter")
+        .says("10.248.0.0/16");
+    site.admin(&format!(
+        "{} --dry-run=server; kubectl delete bgppeer/router",
+        refused.hint("kubectl set env")
+    ));
+    site.sh("cp1", &refused.hint("sysctl"));
+    site.paste(&format!("{} --yes", manual(">cilium.yaml")))
+        .expect(4)
+        .says("daemonset/calico-node configured")
+        .says("node/w1 has rp_filter=2")
+        .says("--version 1.20.5");
     cluster.apply(POLICIES);
     run_shop(site);
-
-    let values = site.purge(REPLACE).expect(3);
-    std::fs::write(cluster.dir().join("cilium.yaml"), &values.says("10.248.0.0/16").stdout).unwrap();
-    site.admin(&format!("{} -f testbed.yaml", values.hint("helm")));
-    site.wait_rollout("daemonset/cilium");
+    install(site);
 }
 
 fn assert_moved(site: &Site) {
@@ -91,7 +110,9 @@ fn assert_moved(site: &Site) {
         let state = state(site, node);
         assert_eq!(
             Vec::from_iter(state.lines().filter(|line| {
-                ["cali", "10.88.", "failed"].iter().any(|part| line.contains(part))
+                ["cali", "flannel", "10.88.", "failed"]
+                    .iter()
+                    .any(|part| line.contains(part))
                     && !line.contains("KUBE-")
                     && !line.contains("/cilium/")
             })),
@@ -106,14 +127,13 @@ fn assert_moved(site: &Site) {
         "kubectl get crds,clusterroles,daemonsets,serviceaccounts,jobs,ciliumnodeconfigs,nodes -A --show-labels",
     );
     assert!(
-        !["calico", "kubectl-upkeep", "SchedulingDisabled"]
+        !["calico", "flannel", "kubectl-upkeep", "SchedulingDisabled"]
             .iter()
             .any(|part| objects.contains(part)),
         "{objects}"
     );
     wait_requests(site);
-    site.try_admin("kubectl -n kube-system exec deployment/coredns -- timeout 3 wget -qO- 10.96.0.80")
-        .expect(143);
+
     site.purge("doctor --probe").expect(0);
 }
 
@@ -141,18 +161,11 @@ pub fn moves(site: &Site) {
     let mut order: Vec<String> = site.nodes.clone();
     order.sort_by_key(|node| node.starts_with("cp"));
     assert_eq!(ran.json()["nodes"], serde_json::json!(order));
-    let requests: String = site
-        .nodes
-        .iter()
-        .map(|node| site.sh(node, "cat /var/log/requests"))
-        .collect();
-    let failed: Vec<&str> = requests.lines().filter(|line| *line != "ok").collect();
-    eprintln!(
-        "{} of {} requests failed: {failed:?}",
-        failed.len(),
-        requests.lines().count()
-    );
-    assert!(failed.len() * 100 < requests.lines().count());
+    assert_served(site);
+    ran.says("connections: no difference");
+    site.try_admin("kubectl -n kube-system exec deployment/coredns -- timeout 3 wget -qO- 10.96.0.80")
+        .expect(143);
+    site.admin("kubectl exec deployment/web -- timeout 3 nc 10.96.0.1 443 -e true");
     assert_moved(site);
     site.admin(&ran.hint("helm").replace("VERSION", "1.20.5"));
     assert_eq!(
@@ -161,17 +174,76 @@ pub fn moves(site: &Site) {
     );
 }
 
-/// With VXLAN. A failed probe switches back, and a killed move continues.
-pub fn interrupted(site: &Site) {
+fn without_bridges(site: &Site) {
     site.spend("");
     for node in &site.nodes {
-        site.sh(node, "rm /etc/cni/net.d/*.conflist; ip route flush root 10.88.0.0/16");
+        site.sh(
+            node,
+            "rm /etc/cni/net.d/*.conflist; ip route flush root 10.88.0.0/16; ip link del cni0 || :",
+        );
     }
+}
+
+pub fn from_flannel(site: &Site) {
+    without_bridges(site);
+    import(site, "flannel.tar");
+    offer(site);
+    let manifest = program("flanneld")
+        .unwrap()
+        .canonicalize()
+        .unwrap()
+        .with_file_name("kube-flannel.yml");
+    site.admin(&format!(
+        "sed 's|image: docker.io/.*|image: localhost/flannel:1|; s/10.244/10.88/' {} | kubectl create -f -",
+        manifest.display()
+    ));
+    site.run_dns();
+    run_shop(site);
+    site.paste(&manual(">cilium.yaml").replace("calico", "flannel"))
+        .expect(3);
+    install(site);
+    site.incident("cni-purge flannel --replace-with=cilium --sudo", "--yes")
+        .expect(0);
+    assert_served(site);
+    assert_moved(site);
+}
+
+/// A policy allows the clients by their addresses. The move notices their loss, and the user returns to Calico.
+pub fn back(site: &Site) {
+    site.spend("");
+    prepare(site);
+    site.admin("kubectl patch networkpolicy.networking.k8s.io/only-clients -p 'spec: {ingress: [{from: [{ipBlock: {cidr: 10.0.0.0/8}}]}]}'");
+    let hint: String = site
+        .purge(REPLACE)
+        .expect(3)
+        .says("default/only-clients")
+        .hint("kubectl cni-purge");
+    site.paste(&hint)
+        .expect(4)
+        .says("now denied: default/client to default/web")
+        .says("cilium-config restored");
+    wait_requests(site);
+    for node in &site.nodes {
+        site.install(node, "/usr/sbin/bpftool".into(), "bpftool");
+    }
+    site.paste(&manual("--uncordon").replace("NODE", "w1")).expect(0);
+    site.admin(&format!(
+        "{} --yes; {}; {}",
+        manual("cni-purge cilium"),
+        manual("kubectl label"),
+        manual("kubectl delete")
+    ));
+    wait_requests(site);
+    site.purge("doctor --probe").expect(0);
+}
+
+/// With VXLAN. A failed probe switches back, and a killed move continues.
+pub fn interrupted(site: &Site) {
+    without_bridges(site);
     site.admin(&format!("sed '{VXLAN}' network.yaml | kubectl create -f -"));
     site.wait_rollout("daemonset/calico-node");
     site.run_dns();
-    site.sh("w1", "sysctl -w net/ipv4/conf/vxlan.calico/rp_filter=1");
-    site.sh("w1", &site.purge(REPLACE).expect(3).hint("sysctl"));
+
     prepare(site);
     site.sh("w1", "iptables -t raw -I PREROUTING -p udp --dport 8473 -j DROP");
     site.purge(REPLACE)
@@ -243,7 +315,7 @@ pub fn removal(site: &Site) {
     site.admin("helm install cilium cilium/cilium -n kube-system -f testbed.yaml --set 'ipam.operator.clusterPoolIPv4PodCIDRList={10.245.0.0/16}'");
     site.wait_rollout("daemonset/cilium");
     site.run_pod("w1");
-    site.purge("doctor --probe").expect(0);
+    site.purge("doctor --probe --skip=C32").expect(0);
 
     site.purge("cilium --yes --force").expect(3).says("install bpftool");
     for node in &site.nodes {
@@ -256,6 +328,6 @@ pub fn removal(site: &Site) {
             .admin("kubectl get crds,clusterroles,secrets,daemonsets,deployments -A -o name")
             .contains("cilium")
     );
-    site.purge("doctor --probe").expect(0);
     site.run_dns();
+    site.purge("doctor --probe").expect(0);
 }

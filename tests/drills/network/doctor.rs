@@ -33,9 +33,31 @@ fn restart_calico(site: &Site, setting: &str) {
     calico(site, "delete pods -l k8s-app=calico-node");
 }
 
+fn healthy(site: &Site) {
+    let found = site.purge("doctor --probe --fix --yes -o json").expect(0).json();
+    assert_eq!(found["repairs"], serde_json::json!([]));
+}
+
+/// Calico runs on a second network, by a bridge.
+pub fn chosen_link(site: &Site) {
+    for (number, node) in site.nodes.iter().enumerate() {
+        site.sh(node, &format!("ip link add br1 type bridge; ip link add second master br1 up type vxlan id 7 group 239.0.0.7 dev eth0 dstport 4790
+            ip addr add 10.78.0.1{number}/24 dev br1; ip link set br1 up"));
+    }
+    restart_calico(site, "IP_AUTODETECTION_METHOD=interface=br1");
+    site.wait_rollout("daemonset/calico-node");
+    site.judge("");
+    healthy(site);
+    site.sh("w1", "ip route show proto bird | grep br1");
+    site.nodes
+        .iter()
+        .for_each(|node| drop(site.sh(node, "ip link del br1; ip link del second")));
+    restart_calico(site, "IP_AUTODETECTION_METHOD-");
+}
+
 pub fn probe(site: &Site) {
     let probe = || site.incident("cni-purge doctor --probe --sudo", "");
-    probe().expect(0).says_nothing_of("FAIL");
+    healthy(site);
     site.sh("w1", "iptables -t mangle -A FORWARD -j DROP");
     site.broken("pods");
     probe().expect(1).says("node w1").says("-t mangle -A FORWARD -j DROP");
@@ -98,7 +120,9 @@ pub fn tun_device(site: &Site) {
     restart_calico(site, "IP_AUTODETECTION_METHOD-");
 }
 
+/// As on RHEL 8, w1 lacks the programs for these rules.
 pub fn legacy_rules(site: &Site) {
+    site.sh("w1", "mv /usr/sbin/ip*tables-legacy* /root");
     restart_calico(site, "FELIX_IPTABLESBACKEND=Legacy");
     site.wait_rollout("daemonset/calico-node");
     site.broken("pods");
@@ -110,5 +134,9 @@ pub fn legacy_rules(site: &Site) {
         .expect(1)
         .says("connect by SSH");
     fix(site).says("C03 fixed");
-    assert!(!site.sh("w1", "iptables-legacy-save").contains("cali"));
+    assert!(
+        !site
+            .sh("w1", "mv /root/ip*tables-legacy* /usr/sbin; iptables-legacy-save")
+            .contains("cali")
+    );
 }

@@ -3,6 +3,8 @@
 pub mod cilium;
 pub mod doctor;
 pub mod removal;
+mod shop;
+pub mod symptoms;
 pub mod via_pod;
 
 use testsupport::Ran;

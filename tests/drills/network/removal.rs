@@ -1,18 +1,19 @@
 //! The removal of Calico, or of Flannel on the old cluster.
 
-use testsupport::{Live, condition, documented};
+use testsupport::{Live, Ran, condition, documented};
 
+use super::shop::{assert_served, run_shop};
 use crate::site::{Site, until};
 
 /// Runs the command for the CNI of this cluster, and asserts that nothing of it is left.
 #[track_caller]
-fn remove(site: &Site, line: &str) {
+fn remove(site: &Site, line: &str) -> Ran {
     let (cni, pattern) = if site.is_old {
         ("flannel", "flannel|cni0|cbr0")
     } else {
         ("calico", "cali|bird")
     };
-    site.run(&line.replace("calico", cni)).expect(0);
+    let ran: Ran = site.run(&line.replace("calico", cni)).expect(0);
     for node in &site.nodes {
         let state: &str = "iptables-save; ip route; ls /sys/class/net /etc/cni/net.d /run /var/lib/cni/*; ps -eo comm";
         assert_eq!(
@@ -31,6 +32,8 @@ fn remove(site: &Site, line: &str) {
     until("the end of the old pods", || {
         !site.admin("kubectl get pods -A").contains("Terminating")
     });
+    assert!(!site.admin("kubectl get nodes -o yaml").contains("IsUp"));
+    ran
 }
 
 /// Nodes say that they have no CNI, and the next one works.
@@ -43,6 +46,7 @@ fn install_again(site: &Site) {
     });
     site.purge("doctor")
         .expect(1)
+        .says("the network is not ready")
         .says("there is no CNI configuration")
         .says_nothing_of("start its DaemonSet");
     site.admin("kubectl apply --server-side -f network.yaml");
@@ -71,18 +75,58 @@ pub fn deleted_first(site: &Site) {
 
 pub fn one_of_two(site: &Site) {
     site.spend("");
+    run_shop(site);
     Live::start(site.cluster.script("bed.sh", &["bridges", "20-next", "10.99"]))
         .finish()
         .expect(0);
     site.incident("cni-purge doctor --sudo", "")
         .expect(1)
         .says("ignores 20-next.conflist");
-    remove(site, &documented("cni-purge calico --sudo", "--yes"));
+    let said: String = remove(site, &documented("cni-purge calico --sudo", "--yes")).stdout;
+    assert!(said.find("w1 cordoned") < said.find("cp1 cordoned"));
     site.cluster.wait_web();
+    assert_served(site);
     assert_eq!(
         site.admin("kubectl get pods -l app=web -o wide")
             .matches(" 10.99.")
             .count(),
-        4
+        3
     );
+}
+
+/// These objects stand for those of the Tigera operator, which does not run here.
+pub fn operator_first(site: &Site) {
+    site.cluster.apply(
+        "apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: installations.operator.tigera.io}
+spec: {group: operator.tigera.io, scope: Cluster, names: {kind: Installation, plural: installations},
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}",
+    );
+    site.admin(
+        "kubectl delete -f network.yaml; kubectl create namespace calico-system
+        kubectl -n calico-system create deployment calico-typha --image=none --replicas=0",
+    );
+    site.cluster.apply(
+        "apiVersion: operator.tigera.io/v1
+kind: Installation
+metadata: {name: default, finalizers: [tigera.io/operator-cleanup]}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: calico-node, namespace: calico-system, finalizers: [tigera.io/cni-protector]}",
+    );
+    for node in &site.nodes {
+        until("the end of the agent", || {
+            site.try_sh(node, "pgrep 'calico-node|bird'").code == Some(1)
+        });
+    }
+    let ran: Ran = site.purge("calico --rescue --yes").expect(4);
+    site.admin(&ran.says("calico-typha deleted").hint("kubectl delete installations"));
+    for kind in ["installations", "serviceaccount"] {
+        site.paste(&(ran.hint(&format!("kubectl finalize {kind}")) + " --force-up-to=strip --yes"))
+            .expect(0);
+    }
+    remove(site, "cni-purge calico --rescue --sudo --yes");
+    install_again(site);
 }

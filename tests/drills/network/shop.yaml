@@ -18,14 +18,15 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec:
-      tolerations: [{key: node-role.kubernetes.io/control-plane}]
+      tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: node-role.kubernetes.io/master}]
       containers:
         - name: web
           image: localhost/coredns:1
           command: [sh, -c, 'trap exit TERM; seq 2000 >index.html; httpd -f & wait']
           readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1, initialDelaySeconds: 2, timeoutSeconds: 5}
           # Without it, each eviction loses requests until kube-proxy has noticed it.
-          lifecycle: {preStop: {sleep: {seconds: 5}}}
+          lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
+          ports: [{containerPort: 80}]
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -36,7 +37,7 @@ spec:
     metadata: {labels: {app: client}}
     spec:
       volumes: [{name: log, hostPath: {path: /var/log}}]
-      tolerations: [{key: node-role.kubernetes.io/control-plane}]
+      tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: node-role.kubernetes.io/master}]
       containers:
         - name: client
           image: localhost/coredns:1

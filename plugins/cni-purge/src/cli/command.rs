@@ -83,9 +83,7 @@ impl Cli {
             [_] if self.removal.no_cluster && (!self.removal.nodes_only || self.ssh.ssh_hosts.is_empty()) => {
                 usage("--no-cluster needs --nodes-only and --ssh-host=NAME=ADDRESS")
             }
-            [cni] if self.removal.replace_with.is_some() && !cni.eq_ignore_ascii_case("calico") => {
-                usage("--replace-with works only for calico; otherwise install the next CNI, and remove this flag")
-            }
+
             [cni] => Ok(Wanted::Remove(cni, self.removal.mode())),
             [first, second, ..] => Err(self.unexpected(first, second).hint(hint)),
         }

@@ -23,12 +23,12 @@ pub struct RemovalArgs {
     #[arg(long)]
     pub rescue: bool,
 
-    /// First move the pods of Calico to this CNI, one node at a time. Prints its Helm values
+    /// First move the pods of Calico or Flannel to this CNI, one node at a time. Prints its Helm values
     #[arg(long, value_name = "CNI", value_parser = ["cilium"], conflicts_with_all = ["nodes_only", "rescue", "nodes"])]
     pub replace_with: Option<String>,
 
     /// With --replace-with: continue although these checks fail
-    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption"], ignore_case = true, requires = "replace_with")]
+    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption", "Versions", "DNS", "Policies", "Paths"], ignore_case = true, requires = "replace_with")]
     pub ignore_preflight_errors: Vec<String>,
 
     /// Also evict pods that no controller re-creates, after a backup
@@ -97,6 +97,12 @@ impl RemovalArgs {
             dry_run: self.dry_run(),
             ..Options::default()
         }
+    }
+
+    pub fn ignores(&self, check: &str) -> bool {
+        self.ignore_preflight_errors
+            .iter()
+            .any(|name| name.eq_ignore_ascii_case(check))
     }
 
     /// `--dry-run`.

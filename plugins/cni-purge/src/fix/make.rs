@@ -1,9 +1,12 @@
 //! Makes one repair, verifies it, and undoes it if it has not helped.
 
+use std::time::Instant;
+
 use upkeep::{Error, Result, finding::Level, ssh::Host};
 
 use super::{
     Fixer,
+    proof::SETTLING,
     settings::{Place, old_rules},
 };
 use crate::{
@@ -17,6 +20,7 @@ use crate::{
     },
     doctor::Diagnosis,
     facts::Backend,
+    probe::Report,
 };
 
 /// The inverse of a change that was made.
@@ -73,12 +77,14 @@ impl Fixer<'_> {
         }
     }
 
-    /// Returns its state.
-    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair) -> &'static str {
+    /// Returns its state. `traffic` is the last probe.
+    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair, traffic: &mut Report) -> &'static str {
         let (changer, mut made) = (&self.changer, Vec::<Undo>::new());
-        let Err(error) = self.verified(access, repair, &mut made).await else {
-            return "fixed";
+        let work = async {
+            self.verified(access, repair, &mut made).await?;
+            self.keeps(access, traffic).await
         };
+        let Err(error) = work.await else { return "applied" };
         changer.ui.error(&error);
         let mut state = if made.is_empty() { "failed" } else { "undone" };
         for undo in made.iter().rev() {
@@ -115,21 +121,25 @@ impl Fixer<'_> {
             )
             .await?;
         }
-        let mut missing = async || {
-            let now = self.examine(access).await?;
-            Ok(remaining(confirmed, access, &now))
-        };
-        match confirmed.fix {
-            Fix::OnNode { .. } => missing().await?.map_or(Ok(()), |why| {
-                Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why))
-            }),
-            _ => {
-                self.changer
-                    .permit
-                    .wait(&format!("the repair of {}", confirmed.id), missing)
-                    .await
+        let mut wait = self.changer.permit.waiting();
+        let began = Instant::now();
+        loop {
+            let now: Diagnosis = self.examine(access).await?;
+            let Some(why) = remaining(confirmed, access, &now) else {
+                break;
+            };
+            // A change of a node works at once, but a kubelet needs time to try its pods again.
+            let has_waiting_pods: bool = began.elapsed() < SETTLING
+                && access
+                    .cluster
+                    .pod_errors
+                    .iter()
+                    .any(|error| confirmed.nodes.contains(&error.node));
+            if matches!(confirmed.fix, Fix::OnNode { .. }) && !has_waiting_pods {
+                return Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why));
             }
-        }?;
+            wait.pause(&format!("for the repair of {}", confirmed.id), &why).await?;
+        }
         // The same fault can have crashed the agent on other nodes. If it has not, C29 reports them afterwards.
         if let Fix::Set(agent, _) = &confirmed.fix {
             let crashed = agent

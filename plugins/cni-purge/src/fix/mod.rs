@@ -1,7 +1,8 @@
 //! `doctor --fix`: shows the repairs, asks, and makes one after another. Each is verified, and undone if it has not helped.
 
 mod make;
-mod settings;
+mod proof;
+pub mod settings;
 
 use upkeep::{
     Exit, Result,
@@ -37,7 +38,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
     for repair in &repairs {
         rows.push(changer.preview(repair, &mut rights).await?);
     }
-    let count = show(&doctor, &rows);
+    let (count, mut proof) = (show(&doctor, &rows), None);
     if count > 0
         && let Some(changer) = changer
             .confirm("--fix", rights, format!("Make {}?", plural(count, "repair")))
@@ -48,16 +49,17 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
             changer,
             gaps: diagnosis.gaps().count(),
         };
+        let mut traffic = doctor.probe(access, &[]).await?;
         for (repair, row) in repairs.iter().zip(&mut rows).filter(|(_, row)| row.state == "planned") {
-            row.state = Box::pin(fixer.repair(access, repair)).await;
+            row.state = Box::pin(fixer.repair(access, repair, &mut traffic)).await;
             fixer.changer.ui.data(&format!("{} {}", repair.id, row.state));
         }
         fixer.changer.name_backup();
-        diagnosis = fixer.examine(access).await?;
+        (proof, diagnosis) = Box::pin(fixer.prove(access, &mut rows)).await?;
     } else if rows.is_empty() && !diagnosis.findings.is_empty() {
         ui.note("--fix has no repair for these findings: follow their hints");
     }
-    doctor.show(access, diagnosis, Some(&rows)).await
+    doctor.show(access, diagnosis, Some(&rows), proof).await
 }
 
 /// Returns how many it can make.

@@ -1,15 +1,17 @@
 //! Where a packet has stopped. Only a lost packet makes a finding: networks can work in ways that these rules do not know. Pure.
 
-use std::{collections::BTreeMap, net::Ipv4Addr};
+use std::{
+    collections::BTreeMap,
+    net::{IpAddr, Ipv4Addr, SocketAddr},
+};
 
 use upkeep::ui::{command, command_on};
 
-use super::facts::{Answer, End, Kind, Node, Packet, Sandbox, Targets};
+use super::facts::{Answer, BURST, End, Filters, Kind, Node, Packet, Sandbox, Targets};
 
 /// The gateway of the pods of Calico. The node answers for it by proxy ARP.
-const PROXIED: Ipv4Addr = Ipv4Addr::new(169, 254, 1, 1);
+const PROXIED: IpAddr = IpAddr::V4(Ipv4Addr::new(169, 254, 1, 1));
 const TUNNELS: [&str; 4] = ["vxlan.calico", "tunl0", "flannel.1", "cilium_vxlan"];
-const CHECK_AGENT: &str = "read the log of the CNI's pod on that node, and restart it";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cause<'a> {
@@ -22,7 +24,7 @@ pub struct Network<'a> {
     pub nodes: &'a [Node],
     pub targets: &'a Targets,
     /// The pods and the links of nodes that have each address.
-    holders: BTreeMap<Ipv4Addr, Vec<String>>,
+    holders: BTreeMap<IpAddr, Vec<String>>,
 }
 
 pub fn cause<'a>(node: &'a Node, text: String, hint: impl Into<String>) -> Cause<'a> {
@@ -39,7 +41,7 @@ fn as_root(program: &str, words: &[&str]) -> String {
 
 impl<'a> Network<'a> {
     pub fn new(nodes: &'a [Node], targets: &'a Targets) -> Self {
-        let mut holders: BTreeMap<Ipv4Addr, Vec<String>> = BTreeMap::new();
+        let mut holders: BTreeMap<IpAddr, Vec<String>> = BTreeMap::new();
         for node in nodes {
             let links = node.stack.links.iter().flat_map(|link| {
                 link.addresses
@@ -49,7 +51,7 @@ impl<'a> Network<'a> {
             for (address, holder) in node
                 .sandboxes
                 .iter()
-                .map(|one| (one.pod.address, format!("pod {}", one.pod)))
+                .map(|one| (one.address, format!("pod {}", one.pod)))
                 .chain(links)
             {
                 holders.entry(address).or_default().push(holder);
@@ -63,11 +65,19 @@ impl<'a> Network<'a> {
     }
 
     /// What is wrong between a pod and its node.
-    pub fn fault(&self, (node, Sandbox { pod, stack, .. }): End<'a>) -> Option<Cause<'a>> {
-        let (address, inner) = (pod.address, stack.link_with(pod.address)?);
+    pub fn fault(
+        &self,
+        (
+            node,
+            Sandbox {
+                pod, address, stack, ..
+            },
+        ): End<'a>,
+    ) -> Option<Cause<'a>> {
+        let (address, inner) = (*address, stack.link_with(*address)?);
         let outer = node.stack.links.iter().find(|link| Some(link.index) == inner.peer);
         let bridge = outer.and_then(|link| node.stack.link(link.master.as_ref()?));
-        let way_out = stack.route(Ipv4Addr::UNSPECIFIED).filter(|route| !route.discards);
+        let way_out = stack.way_out(address).filter(|route| !route.discards);
         let text = if let Some([one, other, ..]) = self.holders.get(&address).map(Vec::as_slice) {
             format!("address conflict: {one} and {other} both have {address}")
         } else if let Some(bridge) = bridge.filter(|link| !link.is_up) {
@@ -82,7 +92,7 @@ impl<'a> Network<'a> {
             let name = &outer
                 .filter(|_| way_out.is_some_and(|route| route.gateway == Some(PROXIED)))?
                 .name;
-            let is_off = |link: &str| node.off.contains(&format!("{link}/proxy_arp"));
+            let is_off = |link: &str| node.off.contains(&format!("ipv4/conf/{link}/proxy_arp"));
             let hint = as_root("sysctl -w", &[&format!("net/ipv4/conf/{name}/proxy_arp=1")]);
             return (is_off(name) && is_off("all")).then(|| {
                 cause(
@@ -115,7 +125,7 @@ impl<'a> Network<'a> {
             (Kind::FullSize, _) => Some(too_large(packet)),
             _ => ends()
                 .find_map(|end| self.fault(end))
-                .or_else(|| ends().find_map(|(node, _)| node_fault(node)))
+                .or_else(|| ends().find_map(|(node, _)| node_fault(node, packet.address)))
                 .or_else(|| match packet.to {
                     Some(to) => self
                         .missing_route(node, to)
@@ -128,9 +138,9 @@ impl<'a> Network<'a> {
 
     /// In some clouds, the default route leads to all pods.
     fn missing_route(&self, node: &'a Node, (other, sandbox): End<'a>) -> Option<Cause<'a>> {
-        let address = sandbox.pod.address;
+        let address = sandbox.address;
         let is_usual = || {
-            node.sandboxes.iter().any(|own| other.stack.knows(own.pod.address))
+            node.sandboxes.iter().any(|own| other.stack.knows(own.address))
                 || self
                     .nodes
                     .iter()
@@ -142,7 +152,10 @@ impl<'a> Network<'a> {
             cause(
                 node,
                 format!("it has no route to the pods of node {}", other.name),
-                CHECK_AGENT,
+                format!(
+                    "allow {} between all nodes; else read the log of the CNI's pod on that node",
+                    node.traffic
+                ),
             )
         })
     }
@@ -164,7 +177,7 @@ impl<'a> Network<'a> {
                 .services
                 .as_ref()?
                 .split([' ', '/', ',', '\t'])
-                .any(|word| word.parse() == Ok(*address.ip()));
+                .any(|word| word.parse() == Ok(address.ip()));
             (!has_rule && node.stack.link("cilium_host").is_none())
                 .then(|| format!("kube-proxy has no rule for the Service {address}"))?
         };
@@ -188,20 +201,19 @@ fn link_down<'a>(node: &'a Node, name: &str) -> Cause<'a> {
     )
 }
 
-fn node_fault(node: &Node) -> Option<Cause<'_>> {
-    let mut links = node
-        .stack
-        .links
-        .iter()
-        .filter(|link| link.name != "lo" && (!link.addresses.is_empty() || link.name == "cilium_vxlan"));
+fn node_fault(node: &Node, to: SocketAddr) -> Option<Cause<'_>> {
+    let mut links = node.stack.links.iter().filter(|link| {
+        link.name != "lo" && (link.addresses.iter().any(IpAddr::is_ipv4) || link.name == "cilium_vxlan")
+    });
     if let Some(tunnel) = links
         .clone()
         .find(|link| TUNNELS.contains(&link.name.as_str()) && !link.is_up)
     {
         return Some(link_down(node, &tunnel.name));
     }
-    let is_off = |name: &str| node.off.contains(&format!("{name}/forwarding"));
+    let is_off = |name: &str| node.off.contains(&format!("ipv4/conf/{name}/forwarding"));
     let setting = match is_off("all") {
+        _ if to.is_ipv6() => format!("net/{}", node.off.get("ipv6/conf/all/forwarding")?),
         true => "net.ipv4.ip_forward".to_owned(),
         false => format!(
             "net/ipv4/conf/{}/forwarding",
@@ -215,7 +227,19 @@ fn node_fault(node: &Node) -> Option<Cause<'_>> {
     ))
 }
 
-/// Other traffic counts too, so the text says no more than the counter does.
+/// The rules whose counters have followed a burst of lost packets: readings before it, after it, and after a pause as long.
+pub fn dropping([before, after, mut last]: [Filters; 3]) -> Filters {
+    last.drops.retain(|rule, count| {
+        let (Some(before), Some(after)) = (before.drops.get(rule), after.drops.get(rule)) else {
+            return false;
+        };
+        let others: u64 = count.saturating_sub(*after);
+        *count = after.saturating_sub(*before).saturating_sub(others);
+        others <= BURST / 4 && *count >= BURST * 3 / 4
+    });
+    last
+}
+
 fn filter_rule<'a>(nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
     let rules = nodes.flat_map(|node| {
         node.filters
@@ -223,13 +247,14 @@ fn filter_rule<'a>(nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
             .flat_map(|filters| &filters.drops)
             .map(move |(rule, count)| (node, rule, count))
     });
-    let (node, rule, _) = rules
-        .filter(|(_, _, count)| **count > 0)
-        .max_by_key(|(_, rule, count)| (rule.contains("FORWARD"), **count))?;
+    let (node, rule, _) = rules.max_by_key(|(_, rule, count)| (rule.contains("FORWARD"), **count))?;
     Some(cause(
         node,
-        format!("a filter rule dropped packets during the probe: {rule}"),
-        "allow the traffic of pods, and the tunnel of the CNI, before this rule",
+        format!("a filter rule drops the packets of the probe: {rule}"),
+        format!(
+            "before this rule, allow all protocols between pods, and {} between nodes",
+            node.traffic
+        ),
     ))
 }
 

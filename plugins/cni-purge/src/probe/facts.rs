@@ -2,22 +2,27 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    net::{Ipv4Addr, SocketAddrV4},
+    net::{IpAddr, SocketAddr},
 };
 
-use ipnet::Ipv4Net;
+use ipnet::IpNet;
 use serde::Serialize;
 
 use crate::checks::PROBED;
+
+/// How many packets stand out in a counter that other traffic raises too.
+pub const BURST: u64 = 40;
+/// The same for the counters of a pod.
+pub const KNOCKS: u64 = 8;
 
 /// What the API server knows.
 #[derive(Debug, Default)]
 pub struct Targets {
     /// The running pods on the pod network, by UID.
     pub pods: BTreeMap<String, Pod>,
-    /// The Service `kubernetes`.
-    pub service: Option<SocketAddrV4>,
-    pub dns: Option<SocketAddrV4>,
+    /// The Service `kubernetes`, in each address family that it has.
+    pub service: Vec<SocketAddr>,
+    pub dns: Vec<SocketAddr>,
     pub has_ready_dns: bool,
     /// The namespaces with network policies. An empty name stands for policies of the whole cluster.
     pub guarded: BTreeSet<String>,
@@ -27,7 +32,12 @@ pub struct Targets {
 pub struct Pod {
     pub namespace: String,
     pub name: String,
-    pub address: Ipv4Addr,
+    pub addresses: Vec<IpAddr>,
+    /// Its controller, else its name.
+    pub workload: String,
+    /// The first TCP port of its containers.
+    pub port: Option<u16>,
+    pub is_ready: bool,
     /// Whether this run has created it.
     pub is_own: bool,
 }
@@ -36,16 +46,20 @@ pub struct Pod {
 pub struct Node {
     pub name: String,
     pub stack: Stack,
-    /// The settings of links that are 0: `eth0/forwarding`.
+    /// The settings of links that are 0: `ipv4/conf/eth0/forwarding`.
     pub off: BTreeSet<String>,
     pub sandboxes: Vec<Sandbox>,
+    /// What its CNI sends to other nodes, for a sentence.
+    pub traffic: String,
     /// Only read after a packet was lost.
     pub filters: Option<Filters>,
 }
 
+/// A pod has one for each of its addresses.
 #[derive(Debug)]
 pub struct Sandbox {
     pub pod: Pod,
+    pub address: IpAddr,
     /// How `probe.sh` finds it: the ID of a process, and a part of its cgroup.
     pub process: String,
     pub stack: Stack,
@@ -68,15 +82,15 @@ pub struct Link {
     pub master: Option<String>,
     pub is_up: bool,
     pub mtu: u32,
-    pub addresses: Vec<Ipv4Addr>,
+    pub addresses: Vec<IpAddr>,
 }
 
 #[derive(Debug)]
 pub struct Route {
-    pub to: Ipv4Net,
+    pub to: IpNet,
     /// Such as a blackhole.
     pub discards: bool,
-    pub gateway: Option<Ipv4Addr>,
+    pub gateway: Option<IpAddr>,
     pub mtu: Option<u32>,
 }
 
@@ -87,7 +101,7 @@ pub struct Filters {
     /// The rules with the addresses of the Services. Nothing if no rules could be read.
     pub services: Option<String>,
     /// The virtual services that have a real server.
-    pub ipvs: BTreeSet<SocketAddrV4>,
+    pub ipvs: BTreeSet<SocketAddr>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -98,6 +112,7 @@ pub enum Kind {
     FullSize,
     /// To a closed port, which answers with a reset.
     Tcp,
+    Udp,
     /// Whether the node keeps the address of the sender.
     Source,
     Service,
@@ -114,12 +129,14 @@ pub struct Packet<'a> {
     pub from: End<'a>,
     /// Nothing for a Service.
     pub to: Option<End<'a>>,
-    pub address: SocketAddrV4,
+    pub address: SocketAddr,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Answer {
     Works,
+    /// Only the counters of the receiver can show that it has arrived: a firewall refuses it in the same way.
+    Sent,
     Lost,
     /// The error code of a DNS server, or the address that has replaced that of the sender.
     Wrong(String),
@@ -128,10 +145,12 @@ pub enum Answer {
 }
 
 impl Kind {
-    pub const USUAL: [Self; 5] = [
+    pub const USUAL: [Self; 7] = [
         Self::NodeToPod,
         Self::PodToPod,
         Self::FullSize,
+        Self::Tcp,
+        Self::Udp,
         Self::Service,
         Self::Dns,
     ];
@@ -153,7 +172,7 @@ impl std::fmt::Display for Pod {
 
 impl Stack {
     /// The most specific one.
-    pub fn route(&self, address: Ipv4Addr) -> Option<&Route> {
+    pub fn route(&self, address: IpAddr) -> Option<&Route> {
         self.routes
             .iter()
             .rev()
@@ -161,13 +180,20 @@ impl Stack {
             .max_by_key(|route| route.to.prefix_len())
     }
 
+    /// The default route for the family of an address.
+    pub fn way_out(&self, address: IpAddr) -> Option<&Route> {
+        self.routes
+            .iter()
+            .find(|route| route.to.prefix_len() == 0 && route.to.contains(&address))
+    }
+
     /// Whether a route other than the default one leads to an address.
-    pub fn knows(&self, address: Ipv4Addr) -> bool {
+    pub fn knows(&self, address: IpAddr) -> bool {
         self.route(address)
             .is_some_and(|route| !route.discards && route.to.prefix_len() > 0)
     }
 
-    pub fn link_with(&self, address: Ipv4Addr) -> Option<&Link> {
+    pub fn link_with(&self, address: IpAddr) -> Option<&Link> {
         self.links.iter().find(|link| link.addresses.contains(&address))
     }
 
@@ -179,15 +205,16 @@ impl Stack {
 impl Packet<'_> {
     /// The largest packet that both pods allow. Cilium limits it in the route.
     pub fn full_size(&self) -> u32 {
-        let limits = [Some(self.from), self.to]
-            .into_iter()
-            .flatten()
-            .flat_map(|(_, Sandbox { pod, stack, .. })| {
-                [
-                    stack.link_with(pod.address).map(|link| link.mtu),
-                    stack.route(Ipv4Addr::UNSPECIFIED).and_then(|route| route.mtu),
-                ]
-            });
+        let limits =
+            [Some(self.from), self.to]
+                .into_iter()
+                .flatten()
+                .flat_map(|(_, Sandbox { address, stack, .. })| {
+                    [
+                        stack.link_with(*address).map(|link| link.mtu),
+                        stack.way_out(*address).and_then(|route| route.mtu),
+                    ]
+                });
         limits.flatten().min().unwrap_or_default().clamp(576, 65_000)
     }
 }

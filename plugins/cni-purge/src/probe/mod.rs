@@ -5,8 +5,10 @@
 mod causes;
 mod facts;
 mod parse;
+mod paths;
 mod plan;
 mod report;
+mod send;
 mod targets;
 #[cfg(test)]
 mod tests;
@@ -14,21 +16,16 @@ mod tests;
 use std::time::Duration;
 
 use futures::{StreamExt as _, future::join_all, stream};
-use upkeep::{
-    Error, Result,
-    finding::Level,
-    pods::Role,
-    ssh::{Script, sections},
-    ui::Ui,
-};
+use upkeep::{Error, Result, pods::Role, ssh::Script, ui::Ui};
 
 use self::{
     causes::Network,
-    facts::{Answer, Filters, Node, Packet, Targets},
+    facts::{Answer, Node, Packet, Targets},
     report::unread,
 };
 pub use self::{
     facts::Kind,
+    paths::Paths,
     report::{Report, Sent},
 };
 use crate::{access::Access, decide::unread::Unread, gather::cluster::Reader};
@@ -37,7 +34,6 @@ const SCRIPT: Script = Script::on_node(include_str!("probe.sh"));
 /// How many temporary pods start at the same time.
 const AT_ONCE: usize = 32;
 
-/// The caller deletes the temporary pods of `access` afterwards.
 pub struct Probe<'a> {
     pub access: &'a Access,
     pub ui: &'a Ui,
@@ -45,70 +41,88 @@ pub struct Probe<'a> {
     pub limit: Duration,
     pub kinds: &'a [Kind],
     pub nodes: &'a [&'a str],
-    /// A node that has to start a new pod, even if it runs a suitable one.
-    pub fresh: Option<&'a str>,
+    /// The nodes that have to start a new pod, even if they run a suitable one.
+    pub fresh: &'a [&'a str],
 }
 
 impl Probe<'_> {
+    /// Also deletes its temporary pods.
     pub async fn run(&self) -> Result<Report> {
-        let (live, reader) = (self.ui.live(), Reader::new(self.access.api()?));
-        live.set("sending packets");
-        let mut targets = targets::read(&reader).await;
-        let mut gaps: Vec<Unread> = reader
-            .unread()
-            .into_iter()
-            .map(|(what, why)| {
-                unread(
-                    format!("no packet was sent: cannot read {what}: {why}"),
-                    "the ClusterRole kubectl-cni-purge allows that",
-                )
-            })
-            .collect();
-        if !gaps.is_empty() {
-            return Ok(Report {
-                unread: gaps,
-                ..Report::default()
-            });
+        let report: Result<Report> = Box::pin(self.report()).await;
+        if let Some(pods) = &self.access.pods {
+            pods.delete_all(self.ui).await;
         }
-        for (kind, address, name) in [
-            (Kind::Service, targets.service, "kubernetes"),
-            (Kind::Dns, targets.dns, "with the label k8s-app=kube-dns"),
-        ] {
-            if self.kinds.contains(&kind) && address.is_none() {
-                gaps.push(Unread {
-                    level: Level::Info,
-                    ..unread(format!("there is no IPv4 Service {name} to probe"), "")
+        report
+    }
+
+    async fn report(&self) -> Result<Report> {
+        let (live, mut gaps) = (self.ui.live(), Vec::<Unread>::new());
+        live.set("sending packets");
+        let mut targets: Targets = match self.targets().await? {
+            Ok(targets) => targets,
+            Err(gap) => {
+                return Ok(Report {
+                    unread: vec![gap],
+                    ..Report::default()
                 });
+            }
+        };
+        for (kind, addresses, name) in [
+            (Kind::Service, &targets.service, "kubernetes"),
+            (Kind::Dns, &targets.dns, "for DNS, with the label k8s-app=kube-dns,"),
+        ] {
+            if self.kinds.contains(&kind) && addresses.is_empty() {
+                gaps.push(unread(
+                    format!("there is no Service {name} to probe"),
+                    format!("create it, or add --skip={}", kind.check()),
+                ));
             }
         }
         let mut nodes = self.look(&targets, &mut gaps).await;
-        if self.add_pods(&nodes, &mut targets, &mut gaps).await {
+        let (known, failed): (usize, Vec<String>) =
+            (targets.pods.len(), self.add_pods(&nodes, &mut targets, &mut gaps).await);
+        if targets.pods.len() > known {
             nodes = self.look(&targets, &mut gaps).await;
         }
-        let mut answers = self.send(&nodes, &targets).await;
-        // A pod can have ended meanwhile. The second round also shows which rules count the packets.
+        let mut answers = self.send(&Network::new(&nodes, &targets).packets(self.kinds)).await;
+        // A pod can have ended meanwhile.
         if answers.iter().any(|answer| *answer != Answer::Works) {
             live.set("following the lost packets");
             nodes = self.look(&targets, &mut gaps).await;
-            answers = self.send_counted(&mut nodes, &targets).await;
+            let packets: Vec<Packet<'_>> = Network::new(&nodes, &targets).packets(self.kinds);
+            answers = self.send(&packets).await;
+            let lost = packets
+                .iter()
+                .zip(&answers)
+                .filter_map(|(packet, answer)| (*answer == Answer::Lost).then_some(packet));
+            let filters = self.follow(&nodes, &targets, &Vec::from_iter(lost)).await;
+            nodes
+                .iter_mut()
+                .zip(filters)
+                .for_each(|(node, filters)| node.filters = filters);
         }
         let network = Network::new(&nodes, &targets);
         let mut report = network.report(&network.packets(self.kinds), &answers);
-        let is_named = |node: &Node, gaps: &[Unread]| {
-            gaps.iter()
-                .any(|gap| gap.evidence.starts_with(&format!("{}: ", node.name)))
-        };
-        for node in nodes
+        let empty = nodes
             .iter()
-            .filter(|node| self.lacks_pod(node, &targets) && !is_named(node, &gaps))
-        {
-            report.unread.push(unread(
-                format!("{}: found no pod with an IPv4 address to send from", node.name),
-                "",
-            ));
-        }
-        report.unread.extend(gaps);
+            .filter(|node| self.lacks_pod(node, &targets) && !failed.contains(&node.name));
+        report.unread.extend(
+            empty
+                .map(|node| unread(format!("{}: found no pod to send from", node.name), ""))
+                .chain(gaps),
+        );
         Ok(report)
+    }
+
+    async fn targets(&self) -> Result<std::result::Result<Targets, Unread>> {
+        let reader = Reader::new(self.access.api()?);
+        let targets: Targets = targets::read(&reader).await;
+        Ok(reader.unread().pop_first().map_or(Ok(targets), |(what, why)| {
+            Err(unread(
+                format!("no packet was sent: cannot read {what}: {why}"),
+                "the ClusterRole kubectl-cni-purge allows that",
+            ))
+        }))
     }
 
     async fn call(&self, node: &str, function: &str, input: &str) -> Result<Vec<u8>> {
@@ -121,9 +135,14 @@ impl Probe<'_> {
 
     async fn look(&self, targets: &Targets, gaps: &mut Vec<Unread>) -> Vec<Node> {
         let each = self.nodes.iter().map(async |name| {
-            self.call(name, "look", "")
-                .await
-                .map(|output| parse::node(name, &output, targets))
+            self.call(name, "look", "").await.map(|output| Node {
+                traffic: self
+                    .access
+                    .local(name)
+                    .map(crate::traffic::between_nodes)
+                    .unwrap_or_default(),
+                ..parse::node(name, &output, targets)
+            })
         });
         let mut nodes: Vec<Node> = Vec::new();
         for node in join_all(each).await {
@@ -140,14 +159,16 @@ impl Probe<'_> {
         !node
             .sandboxes
             .iter()
-            .any(|one| one.pod.is_own || (self.fresh != Some(&node.name) && targets.is_open(one)))
+            .any(|one| one.pod.is_own || (!self.fresh.contains(&node.name.as_str()) && targets.is_open(one)))
     }
 
-    /// Returns whether it has started any.
-    async fn add_pods(&self, nodes: &[Node], targets: &mut Targets, gaps: &mut Vec<Unread>) -> bool {
-        let Some(pods) = &self.access.pods else { return false };
-        let (before, empty) = (
-            targets.pods.len(),
+    /// Returns the nodes on which none has started.
+    async fn add_pods(&self, nodes: &[Node], targets: &mut Targets, gaps: &mut Vec<Unread>) -> Vec<String> {
+        let Some(pods) = &self.access.pods else {
+            return Vec::new();
+        };
+        let (mut failed, empty) = (
+            Vec::<String>::new(),
             nodes.iter().filter(|node| self.lacks_pod(node, targets)),
         );
         let started = stream::iter(empty).map(async |node| {
@@ -158,6 +179,7 @@ impl Probe<'_> {
         });
         let started: Vec<(&String, Result<_>)> = started.buffered(AT_ONCE).collect().await;
         for (node, pod) in started {
+            failed.extend(pod.is_err().then(|| node.clone()));
             match pod {
                 Ok(pod) => targets.pods.extend(targets::pod(pod, true)),
                 Err(error) => gaps.push(unread(
@@ -166,63 +188,6 @@ impl Probe<'_> {
                 )),
             }
         }
-        targets.pods.len() > before
-    }
-
-    /// The answers to [`Network::packets`], in their order.
-    async fn send(&self, nodes: &[Node], targets: &Targets) -> Vec<Answer> {
-        let packets = Network::new(nodes, targets).packets(self.kinds);
-        let each = packets
-            .chunk_by(|a, b| a.from.0.name == b.from.0.name)
-            .map(|own| self.send_from(own));
-        join_all(each).await.concat()
-    }
-
-    async fn send_from(&self, packets: &[Packet<'_>]) -> Vec<Answer> {
-        let input: String = packets
-            .iter()
-            .enumerate()
-            .map(|(number, packet)| packet.line(number))
-            .collect();
-        let output = match self.call(&packets[0].from.0.name, "send", &input).await {
-            Ok(output) => output,
-            Err(error) => return vec![Answer::Unknown(error.to_string()); packets.len()],
-        };
-        let results = sections(&output);
-        let answer = |(number, packet): (usize, &Packet<'_>)| match results
-            .iter()
-            .find(|result| result.name == number.to_string())
-        {
-            Some(result) => parse::answer(packet, &result.kind, &String::from_utf8_lossy(result.content)),
-            None => Answer::Unknown("its pod has ended".to_owned()),
-        };
-        packets.iter().enumerate().map(answer).collect()
-    }
-
-    async fn send_counted(&self, nodes: &mut [Node], targets: &Targets) -> Vec<Answer> {
-        let addresses: String = [targets.service, targets.dns]
-            .iter()
-            .flatten()
-            .map(|address| format!("{}\n", address.ip()))
-            .collect();
-        let read = async |nodes: &[Node]| -> Vec<Option<Filters>> {
-            join_all(nodes.iter().map(async |node| {
-                Some(parse::filters(
-                    &self.call(&node.name, "filters", &addresses).await.ok()?,
-                ))
-            }))
-            .await
-        };
-        let (before, answers, after) = (read(nodes).await, self.send(nodes, targets).await, read(nodes).await);
-        for (node, (before, after)) in nodes.iter_mut().zip(before.into_iter().zip(after)) {
-            node.filters = before.zip(after).map(|(before, mut after)| {
-                after
-                    .drops
-                    .iter_mut()
-                    .for_each(|(rule, count)| *count = count.saturating_sub(*before.drops.get(rule).unwrap_or(&0)));
-                after
-            });
-        }
-        answers
+        failed
     }
 }

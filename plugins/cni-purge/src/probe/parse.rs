@@ -2,11 +2,11 @@
 
 use std::{
     collections::BTreeSet,
-    net::{Ipv4Addr, SocketAddrV4},
+    net::{IpAddr, Ipv4Addr, SocketAddr},
     str::FromStr,
 };
 
-use ipnet::Ipv4Net;
+use ipnet::IpNet;
 use upkeep::ssh::sections;
 
 use super::facts::{Answer, Filters, Kind, Link, Node, Packet, Route, Sandbox, Stack, Targets};
@@ -21,20 +21,26 @@ pub fn node(name: &str, output: &[u8], targets: &Targets) -> Node {
         match section.kind.as_str() {
             "node" => node.stack = stack(&text),
             "off" => node.off = text.lines().map(str::to_owned).collect(),
-            _ => node.sandboxes.extend(sandbox(section.name, stack(&text), targets)),
+            _ => node.sandboxes.extend(sandboxes(&section.name, &text, targets)),
         }
     }
     node
 }
 
 /// Without the address of the pod, it is a new sandbox that the API server does not know yet.
-fn sandbox(process: String, stack: Stack, targets: &Targets) -> Option<Sandbox> {
-    let pod = targets
-        .pods
-        .get(&process.split_once(" pod")?.1.replace('_', "-"))?
-        .clone();
-    stack.link_with(pod.address)?;
-    Some(Sandbox { pod, process, stack })
+fn sandboxes(process: &str, text: &str, targets: &Targets) -> Vec<Sandbox> {
+    let pod = process
+        .split_once(" pod")
+        .and_then(|(_, uid)| targets.pods.get(&uid.replace('_', "-")));
+    let each = pod.into_iter().flat_map(|pod| {
+        pod.addresses.iter().map(|&address| Sandbox {
+            pod: pod.clone(),
+            address,
+            process: process.to_owned(),
+            stack: stack(text),
+        })
+    });
+    each.filter(|one| one.stack.link_with(one.address).is_some()).collect()
 }
 
 /// The word after another one.
@@ -46,14 +52,10 @@ fn after<T: FromStr>(line: &str, key: &str) -> Option<T> {
         .ok()
 }
 
-fn network(word: &str) -> Option<Ipv4Net> {
-    match word {
-        "default" => Some(Ipv4Net::default()),
-        _ => word
-            .parse()
-            .ok()
-            .or_else(|| word.parse::<Ipv4Addr>().ok().map(Ipv4Net::from)),
-    }
+fn network(word: &str) -> Option<IpNet> {
+    word.parse()
+        .ok()
+        .or_else(|| word.parse::<IpAddr>().ok().map(IpNet::from))
 }
 
 pub fn stack(text: &str) -> Stack {
@@ -61,7 +63,10 @@ pub fn stack(text: &str) -> Stack {
     for line in text.lines() {
         if let Some(line) = line.strip_prefix("route ") {
             stack.routes.extend(route(line));
-        } else if let (Some(address), Some(link)) = (after::<String>(line, "inet"), stack.links.last_mut()) {
+        } else if let (Some(address), Some(link)) = (
+            after::<String>(line, "inet").or_else(|| after(line, "inet6")),
+            stack.links.last_mut(),
+        ) {
             link.addresses.extend(network(&address).map(|network| network.addr()));
         } else {
             stack.links.extend(link(line));
@@ -136,22 +141,47 @@ fn counted(line: &str) -> Option<(String, u64)> {
 }
 
 /// In `/proc/net/ip_vs`, the real servers follow their service: `TCP  0A600001:01BB rr`.
-fn ipvs(text: &str) -> BTreeSet<SocketAddrV4> {
+fn ipvs(text: &str) -> BTreeSet<SocketAddr> {
     let pairs = text.lines().zip(text.lines().skip(1));
     let served = pairs.filter(|(line, next)| !line.contains("->") && next.contains("->"));
     let address = |line: &str| {
-        let (address, port) = line.split_whitespace().nth(1)?.split_once(':')?;
-        Some(SocketAddrV4::new(
-            u32::from_str_radix(address, 16).ok()?.into(),
+        let (address, port) = line.split_whitespace().nth(1)?.rsplit_once(':')?;
+        Some(SocketAddr::new(
+            u32::from_str_radix(address, 16).map_or_else(
+                |_| address.trim_matches(['[', ']']).parse().ok(),
+                |number| Some(Ipv4Addr::from(number).into()),
+            )?,
             u16::from_str_radix(port, 16).ok()?,
         ))
     };
     served.filter_map(|(line, _)| address(line)).collect()
 }
 
+/// How many packets of this kind have come to closed ports, by `/proc/net/snmp` and `snmp6` of the receiver.
+pub fn arrivals(packet: &Packet<'_>, text: &str) -> Option<u64> {
+    let (protocol, counter) = match packet.kind {
+        Kind::Tcp => ("Tcp:", "OutRsts"),
+        _ if packet.address.is_ipv6() => return after(text, "Udp6NoPorts"),
+        _ => ("Udp:", "NoPorts"),
+    };
+    let mut lines = text
+        .lines()
+        .filter(|line| line.starts_with(protocol))
+        .map(str::split_whitespace);
+    lines
+        .next()?
+        .zip(lines.next()?)
+        .find(|(name, _)| *name == counter)?
+        .1
+        .parse()
+        .ok()
+}
+
 pub fn answer(packet: &Packet<'_>, code: &str, text: &str) -> Answer {
     match (code, packet.kind) {
-        ("126" | "127", Kind::Service | Kind::Dns | Kind::Tcp) => Answer::Unknown("bash is not installed".to_owned()),
+        ("126" | "127", Kind::Service | Kind::Dns | Kind::Tcp | Kind::Udp) => {
+            Answer::Unknown("bash is not installed".to_owned())
+        }
         ("126" | "127", _) => Answer::Unknown("ping is not installed".to_owned()),
         // A server without the reverse zone answers NXDOMAIN.
         ("0", Kind::Dns) => match text.trim().parse::<u8>().map(|flags| flags & 15) {
@@ -167,10 +197,11 @@ pub fn answer(packet: &Packet<'_>, code: &str, text: &str) -> Answer {
             .filter_map(|word| word.strip_prefix("dst="))
             .nth(1)
         {
-            Some(address) if address == packet.from.1.pod.address.to_string() => Answer::Works,
+            Some(address) if address == packet.from.1.address.to_string() => Answer::Works,
             Some(address) => Answer::Wrong(address.to_owned()),
             None => Answer::Unknown("conntrack is not installed, or does not show it".to_owned()),
         },
+        ("0", Kind::Tcp | Kind::Udp) if text != "open" => Answer::Sent,
         ("0", _) => Answer::Works,
         _ => Answer::Lost,
     }

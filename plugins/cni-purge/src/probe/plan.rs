@@ -1,6 +1,9 @@
 //! Which packets a probe sends. Each node sends the same few, whatever the size of the cluster. Pure.
 
-use std::{collections::BTreeSet, net::SocketAddrV4};
+use std::{
+    collections::BTreeSet,
+    net::{IpAddr, SocketAddr},
+};
 
 use super::{
     causes::Network,
@@ -10,7 +13,7 @@ use super::{
 /// How many pods with a visible fault are tried on each node.
 const SUSPECTS: usize = 3;
 /// The port of `discard`, on which nothing listens.
-const CLOSED: u16 = 9;
+pub const CLOSED: u16 = 9;
 
 impl Targets {
     /// Whether a pod may talk to others: a policy would make a healthy network look broken.
@@ -30,11 +33,11 @@ pub fn peers(at: usize, count: usize) -> BTreeSet<usize> {
 
 impl<'a> Network<'a> {
     /// The pod that stands for its node.
-    fn sample(&self, node: &'a Node) -> Option<End<'a>> {
+    fn sample(&self, node: &'a Node, is_v6: bool) -> Option<End<'a>> {
         let open = node
             .sandboxes
             .iter()
-            .filter(|sandbox| self.targets.is_open(sandbox))
+            .filter(|sandbox| self.targets.is_open(sandbox) && sandbox.address.is_ipv6() == is_v6)
             .map(|sandbox| (node, sandbox));
         open.min_by_key(|end| {
             (
@@ -46,35 +49,44 @@ impl<'a> Network<'a> {
     }
 
     pub fn packets(&self, kinds: &[Kind]) -> Vec<Packet<'a>> {
-        let samples: Vec<End<'a>> = self.nodes.iter().filter_map(|node| self.sample(node)).collect();
+        [false, true].map(|is_v6| self.of_family(kinds, is_v6)).concat()
+    }
+
+    fn of_family(&self, kinds: &[Kind], is_v6: bool) -> Vec<Packet<'a>> {
+        let samples: Vec<End<'a>> = self.nodes.iter().filter_map(|node| self.sample(node, is_v6)).collect();
         let between = |kind: Kind, from: End<'a>, to: End<'a>| Packet {
             kind,
             from,
             to: Some(to),
-            address: SocketAddrV4::new(to.1.pod.address, CLOSED),
+            address: SocketAddr::new(to.1.address, CLOSED),
         };
         let mut packets: Vec<Packet<'a>> = Vec::new();
         for (at, &from) in samples.iter().enumerate() {
             packets.push(between(Kind::NodeToPod, from, from));
             for peer in peers(at, samples.len()) {
                 packets.extend(
-                    [Kind::PodToPod, Kind::FullSize, Kind::Tcp, Kind::Source]
+                    [Kind::PodToPod, Kind::FullSize, Kind::Tcp, Kind::Udp, Kind::Source]
                         .map(|kind| between(kind, from, samples[peer])),
                 );
             }
-            for (kind, address) in [(Kind::Service, self.targets.service), (Kind::Dns, self.targets.dns)] {
-                packets.extend(address.map(|address| Packet {
-                    kind,
-                    from,
-                    to: None,
-                    address,
-                }));
+            for (kind, addresses) in [(Kind::Service, &self.targets.service), (Kind::Dns, &self.targets.dns)] {
+                packets.extend(
+                    addresses
+                        .iter()
+                        .filter(|address| address.is_ipv6() == is_v6)
+                        .map(|&address| Packet {
+                            kind,
+                            from,
+                            to: None,
+                            address,
+                        }),
+                );
             }
             let others = from
                 .0
                 .sandboxes
                 .iter()
-                .filter(|other| other.process != from.1.process)
+                .filter(|other| other.process != from.1.process && other.address.is_ipv6() == is_v6)
                 .map(|other| (from.0, other));
             for suspect in others.filter(|end| self.fault(*end).is_some()).take(SUSPECTS) {
                 packets.push(between(Kind::NodeToPod, suspect, suspect));
@@ -93,7 +105,7 @@ impl<'a> Network<'a> {
                              }: &Packet<'a>| {
             let gateway = node
                 .stack
-                .route(*address.ip())
+                .route(address.ip())
                 .and_then(|route| node.stack.link_with(route.gateway?));
             gateway.is_some_and(|link| link.name == "cilium_host")
         };
@@ -105,15 +117,16 @@ impl<'a> Network<'a> {
 impl Packet<'_> {
     /// For `send` of `probe.sh`.
     pub fn line(&self, number: usize) -> String {
-        const HEADERS: u32 = 28;
+        let headers: u32 = if self.address.is_ipv6() { 48 } else { 28 };
         let (address, sandbox) = (self.address.ip(), self.from.1);
         let (action, argument) = match self.kind {
             Kind::NodeToPod | Kind::PodToPod => ("ping", "56".to_owned()),
-            Kind::FullSize => ("ping", (self.full_size() - HEADERS).to_string()),
+            Kind::FullSize => ("ping", (self.full_size() - headers).to_string()),
             Kind::Tcp => ("knock", self.address.port().to_string()),
-            Kind::Source => ("source", sandbox.pod.address.to_string()),
+            Kind::Udp => ("datagrams", self.address.port().to_string()),
+            Kind::Source => ("source", sandbox.address.to_string()),
             Kind::Service => ("connect", self.address.port().to_string()),
-            Kind::Dns => ("query", reverse_query(address.octets())),
+            Kind::Dns => ("query", reverse_query(address)),
         };
         let process = if self.kind == Kind::NodeToPod {
             "- -"
@@ -125,12 +138,19 @@ impl Packet<'_> {
 }
 
 /// Asks the DNS server for its own name, which needs no cluster domain. As a format of printf.
-fn reverse_query(address: [u8; 4]) -> String {
-    let labels = address
-        .iter()
-        .rev()
-        .map(u8::to_string)
-        .chain(["in-addr", "arpa", ""].map(str::to_owned));
-    let name: String = labels.map(|label| format!(r"\{:03o}{label}", label.len())).collect();
+fn reverse_query(address: IpAddr) -> String {
+    let name: String = match address {
+        IpAddr::V4(address) => address
+            .octets()
+            .iter()
+            .fold("in-addr.arpa.".to_owned(), |name, byte| format!("{byte}.{name}")),
+        IpAddr::V6(address) => address.octets().iter().fold("ip6.arpa.".to_owned(), |name, byte| {
+            format!("{:x}.{:x}.{name}", byte & 15, byte >> 4)
+        }),
+    };
+    let name: String = name
+        .split('.')
+        .map(|label| format!(r"\{:03o}{label}", label.len()))
+        .collect();
     format!(r"up\1\0\0\1\0\0\0\0\0\0{name}\0\14\0\1")
 }

@@ -2,7 +2,8 @@
 # names one. They enter only the network of a pod, so all programs are those of the node.
 
 stack() {
-	nsenter -t "$1" -n ip addr && nsenter -t "$1" -n ip -4 route | sed 's/^/route /'
+	nsenter -t "$1" -n ip addr && nsenter -t "$1" -n ip -4 route | sed 's|default|0.0.0.0/0|; s/^/route /' &&
+		nsenter -t "$1" -n ip -6 route | sed 's|default|::/0|; s/^/route /'
 }
 
 # One process of each pod. The pause container comes first, because other programs can create further networks.
@@ -10,7 +11,7 @@ look() {
 	for tool in nsenter ip timeout; do command -v $tool >/dev/null || { echo "$tool is not installed" >&2 && exit 1; }; done
 	text=$(stack $$) || exit
 	section node '' "$text"
-	section off '' "$(cd /proc/sys/net/ipv4/conf && grep -lx 0 */forwarding */proxy_arp)"
+	section off '' "$(cd /proc/sys/net && grep -slx 0 ipv?/conf/*/forwarding ipv4/conf/*/proxy_arp)"
 	seen=''
 	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) /proc/[0-9]*/cgroup |
 		while IFS=/: read -r _ _ pid _ pod; do
@@ -23,10 +24,11 @@ look() {
 # The rules that drop packets, with their counters, and all about the addresses of Services in the input.
 filters() {
 	addresses=$(cat)
-	for backend in nft legacy; do
-		[ $backend = nft ] || grep -qs . /proc/net/ip_tables_names || continue
-		rules=$("$(saver iptables $backend)" -c 2>/dev/null) || continue
-		section drops "iptables-$backend" "$(printf '%s\n' "$rules" | grep -E '^\*|^:.* DROP |-j (DROP|REJECT)')"
+	for backend in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy; do
+		[ ${backend#*-} = nft ] || grep -qs . "/proc/net/${backend%tables*}_tables_names" || continue
+		program=$(saver ${backend%-*} ${backend#*-})
+		rules=$($(lender "$program") "$program" -c 2>/dev/null) || continue
+		section drops $backend "$(printf '%s\n' "$rules" | grep -E '^\*|^:.* DROP |-j (DROP|REJECT)')"
 		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses" | grep -v KUBE-MARK-MASQ)"
 	done
 	nft list tables 2>/dev/null | grep -vE ' ip6? (filter|nat|mangle|raw|security)$' | while read -r _ family name; do
@@ -45,9 +47,12 @@ packet() {
 	ping) inside $ping -q -c 1 -W 1 -s "$argument" "$address" >/dev/null ;;
 	connect) inside bash -c ': <"/dev/tcp/$0/$1"' "$address" "$argument" ;;
 	knock)
-		said=$(kind=connect && packet 2>&1) && return
-		case $?,$said in *refused*) ;; 127,*) return 127 ;; *) return 1 ;; esac
+		inside bash -c 'for ((n = 0; n < $2; n++)); do
+			said=$({ : <"/dev/tcp/$0/$1"; } 2>&1) && echo open && exit
+			[[ $said == *refused* ]] || exit
+		done' "$address" "$argument" "$times"
 		;;
+	datagrams) inside bash -c 'for ((n = 0; n < $2; n++)); do echo >"/dev/udp/$0/$1"; done' "$address" "$argument" "$times" ;;
 	query)
 		inside bash -c 'exec 3<>"/dev/udp/$0/53" && printf "$1" >&3 &&
 			dd bs=512 count=1 <&3 2>/dev/null | od -An -tu1 -j3 -N1' "$address" "$argument"
@@ -59,15 +64,29 @@ packet() {
 	esac
 }
 
-# Each line is a packet. It has no result if its pod has ended.
-send() {
-	ping='busybox ping' count=0
-	! command -v ping >/dev/null || ping=ping
+# The same packet many times, without a wait for answers.
+packets() {
+	case $kind in
+	ping) inside $ping -q -c "$times" -i 0.02 -W 1 -s "$argument" "$address" ;;
+	connect | knock) inside bash -c 'for ((n = 0; n < $2; n++)); do : <"/dev/tcp/$0/$1" & done; wait' "$address" "$argument" "$times" ;;
+	datagrams) packet ;;
+	query) kind=datagrams argument=53 && packet ;;
+	esac >/dev/null || true
+}
+
+counters() { cat "/proc/$pid/net/snmp" "/proc/$pid/net/snmp6" | grep -E '^(Tcp|Udp)'; }
+
+# each FUNCTION: calls it for each line of the input. A line has no result if its pod has ended.
+each() {
+	count=0
 	while read -r number pid pod kind address argument; do
 		[ "$pid" != - ] || pid=$$ pod=''
+		ping='busybox ping'
+		! command -v ping >/dev/null || ping=ping
+		case $address in *:*) ! command -v ping6 >/dev/null || ping=ping6 ;; esac
 		{
 			grep -qs "$pod" "/proc/$pid/cgroup" || exit
-			text=$(packet 2>/dev/null) || text=$(packet 2>/dev/null)
+			text=$($1 2>/dev/null) || text=$($1 2>/dev/null)
 			section $? "$number" "$text"
 		} &
 		count=$((count + 1))
@@ -76,5 +95,9 @@ send() {
 	wait
 }
 
-read -r function
+send() { each packet; }
+burst() { each packets; }
+arrivals() { each counters; }
+
+read -r function times
 "$function"

@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    net::Ipv4Addr,
+    net::IpAddr,
 };
 
 use serde::Serialize;
@@ -31,9 +31,32 @@ pub struct Sent {
     pub from_node: String,
     pub from_pod: Option<String>,
     pub to_node: Option<String>,
-    pub address: Ipv4Addr,
+    pub address: IpAddr,
     /// Nothing if it was not sent, or a policy may deny it.
     pub works: Option<bool>,
+}
+
+impl Sent {
+    /// The same in each probe of the same nodes.
+    pub fn path(&self) -> (Kind, &str, Option<&str>, bool) {
+        (
+            self.kind,
+            &self.from_node,
+            self.to_node.as_deref(),
+            self.address.is_ipv6(),
+        )
+    }
+}
+
+impl Report {
+    /// Why the network is not known to work, each with its hint.
+    pub fn problems(&self) -> impl Iterator<Item = (&str, &str)> {
+        let found = self
+            .findings
+            .iter()
+            .map(|finding| (&*finding.evidence, finding.hint.as_deref().unwrap_or_default()));
+        found.chain(self.unread.iter().map(|gap| (&*gap.evidence, &*gap.hint)))
+    }
 }
 
 pub fn unread(evidence: String, hint: impl Into<String>) -> Unread {
@@ -44,8 +67,15 @@ pub fn unread(evidence: String, hint: impl Into<String>) -> Unread {
     }
 }
 
-fn pair<'a>(packet: &Packet<'a>) -> (&'a str, &'a str) {
-    (&packet.from.0.name, packet.to.map_or("", |(node, _)| &node.name))
+/// Two nodes, and whether it is IPv6.
+type Pair<'a> = (&'a str, &'a str, bool);
+
+fn pair<'a>(packet: &Packet<'a>) -> Pair<'a> {
+    (
+        &packet.from.0.name,
+        packet.to.map_or("", |(node, _)| &node.name),
+        packet.address.is_ipv6(),
+    )
 }
 
 impl<'a> Network<'a> {
@@ -54,13 +84,16 @@ impl<'a> Network<'a> {
             .iter()
             .zip(answers)
             .filter(|(packet, answer)| packet.kind == Kind::PodToPod && **answer == Answer::Lost);
-        let cut: BTreeSet<(&str, &str)> = lost.map(|(packet, _)| pair(packet)).collect();
+        let cut: BTreeSet<Pair<'_>> = lost.map(|(packet, _)| pair(packet)).collect();
         let mut report = Report::default();
         let mut causes: BTreeMap<(String, String), (&'static str, BTreeSet<&str>)> = BTreeMap::new();
         let mut unknown: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for (packet, answer) in packets.iter().zip(answers) {
             // They get lost for the same reason as the small ones.
-            if matches!(packet.kind, Kind::FullSize | Kind::Tcp | Kind::Source) && cut.contains(&pair(packet)) {
+            if matches!(packet.kind, Kind::FullSize | Kind::Tcp | Kind::Udp | Kind::Source)
+                && *answer != Answer::Works
+                && cut.contains(&pair(packet))
+            {
                 continue;
             }
             let judged = self.judge(packet, answer);
@@ -69,7 +102,7 @@ impl<'a> Network<'a> {
                 from_node: packet.from.0.name.clone(),
                 from_pod: (packet.kind != Kind::NodeToPod).then(|| packet.from.1.pod.to_string()),
                 to_node: packet.to.map(|(node, _)| node.name.clone()),
-                address: *packet.address.ip(),
+                address: packet.address.ip(),
                 works: judged.is_ok().then_some(*answer == Answer::Works),
             });
             let Cause { node, text, hint } = match judged {
@@ -83,7 +116,14 @@ impl<'a> Network<'a> {
                 }
             };
             causes
-                .entry((text, hint))
+                .entry((
+                    if packet.address.is_ipv6() {
+                        format!("IPv6: {text}")
+                    } else {
+                        text
+                    },
+                    hint,
+                ))
                 .or_insert((packet.kind.check(), BTreeSet::new()))
                 .1
                 .insert(node);
@@ -137,34 +177,37 @@ impl<'a> Network<'a> {
     }
 }
 
-fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<(&str, &str)>) -> Cause<'a> {
+fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>) -> Cause<'a> {
     let node = packet.from.0;
+    let allow: String = format!(
+        "in firewalls and security groups, allow all protocols between pods, and {} between nodes",
+        node.traffic
+    );
     let (text, hint) = match (packet.kind, packet.to) {
         (Kind::NodeToPod, _) => (
             format!("it cannot reach its pod {}", packet.from.1.pod),
             "check the firewall of the node, and that in the pod",
         ),
-        (_, Some((_, to))) if !node.stack.knows(to.pod.address) => (
+        (_, Some((_, to))) if !node.stack.knows(to.address) => (
             "only its default route leads to the pods of other nodes, and packets get lost there".to_owned(),
-            "check BGP (TCP port 179) or the routes of your cloud",
+            &*format!("{allow}; in a cloud, check its routes"),
         ),
-        (Kind::Tcp, _) => (
-            "its pods reach those of other nodes by ICMP, but not by TCP".to_owned(),
-            "check firewalls, and the checksum offload of the tunnel",
+        (Kind::Tcp | Kind::Udp, _) => (
+            format!(
+                "its pods reach those of other nodes by ICMP, but not by {}",
+                if packet.kind == Kind::Tcp { "TCP" } else { "UDP" }
+            ),
+            &*format!("{allow}; with a tunnel, check its checksum offload"),
         ),
         (_, Some((other, _))) => {
-            let losses = |name: &str| cut.iter().filter(|(from, to)| *from == name || *to == name).count();
+            let losses = |name: &str| cut.iter().filter(|(from, to, _)| *from == name || *to == name).count();
             let worse = if losses(&other.name) > losses(&node.name) {
                 other
             } else {
                 node
             };
             let text = "packets of pods get lost between it and other nodes; routes and counted rules show no reason";
-            return cause(
-                worse,
-                text.to_owned(),
-                "allow the tunnel of the CNI in firewalls and security groups: UDP 4789 or 8472, or IP protocol 4",
-            );
+            return cause(worse, text.to_owned(), allow);
         }
         (Kind::Dns, None) => (
             format!("DNS at {} does not answer its pods", packet.address.ip()),

@@ -3,7 +3,7 @@
 use std::{
     cell::Cell,
     collections::BTreeSet,
-    net::{Ipv4Addr, SocketAddrV4},
+    net::{IpAddr, SocketAddr},
 };
 
 use futures::future::join_all;
@@ -33,10 +33,12 @@ pub async fn read(reader: &Reader<'_>) -> Targets {
     let services = async |namespace: &str, params: ListParams, port: u16| {
         let address = |service: core::Service| {
             let spec = service.spec?;
-            first_v4(
-                spec.cluster_ip
-                    .into_iter()
-                    .chain(spec.cluster_ips.into_iter().flatten()),
+            Some(
+                spec.cluster_ips
+                    .or(spec.cluster_ip.map(|address| vec![address]))?
+                    .iter()
+                    .filter_map(|address| Some(SocketAddr::new(address.parse().ok()?, port)))
+                    .collect::<Vec<SocketAddr>>(),
             )
         };
         let found = reader
@@ -47,7 +49,10 @@ pub async fn read(reader: &Reader<'_>) -> Targets {
                 address,
             )
             .await;
-        found.first().map(|address| SocketAddrV4::new(*address, port))
+        found
+            .into_iter()
+            .find(|addresses| !addresses.is_empty())
+            .unwrap_or_default()
     };
     let (pods, service, dns, policies) = futures::join!(
         reader.list(
@@ -72,22 +77,39 @@ pub async fn read(reader: &Reader<'_>) -> Targets {
 
 /// With its UID. Runtimes such as gVisor and Kata do not use the network of the kernel.
 pub fn pod(pod: core::Pod, is_own: bool) -> Option<(String, Pod)> {
-    let (meta, spec) = (pod.metadata, pod.spec?);
+    let (is_ready, meta, spec) = (is_ready(&pod), pod.metadata, pod.spec?);
     if spec.host_network == Some(true) || spec.runtime_class_name.is_some() || meta.deletion_timestamp.is_some() {
         return None;
     }
-    let address = first_v4(pod.status?.pod_ips?.into_iter().map(|address| address.ip))?;
+    let addresses: Vec<IpAddr> = pod
+        .status?
+        .pod_ips?
+        .iter()
+        .filter_map(|address| address.ip.parse().ok())
+        .collect();
+    let owner: Option<String> = meta
+        .owner_references
+        .into_iter()
+        .flatten()
+        .next()
+        .map(|owner| owner.name);
+    let mut ports = spec
+        .containers
+        .iter()
+        .flat_map(|container| container.ports.iter().flatten());
+    let port = ports
+        .find(|port| port.protocol.as_deref() == Some("TCP"))
+        .and_then(|port| u16::try_from(port.container_port).ok());
     Some((
         meta.uid?,
         Pod {
             namespace: meta.namespace?,
+            workload: owner.or(meta.name.clone())?,
             name: meta.name?,
-            address,
+            addresses,
+            port,
+            is_ready,
             is_own,
         },
     ))
-}
-
-fn first_v4(mut addresses: impl Iterator<Item = String>) -> Option<Ipv4Addr> {
-    addresses.find_map(|address| address.parse().ok())
 }

@@ -17,7 +17,7 @@ use upkeep::{
     ui::{Ui, command, command_on, escape, list},
 };
 
-use super::{Run, refuse, refused};
+use super::{Run, refused};
 use crate::{
     act,
     catalogue::Entry,
@@ -45,10 +45,11 @@ pub struct Installed<'a> {
     cni: String,
     pub installation: Installation,
     departure: Departure,
+    control_plane: BTreeSet<String>,
 }
 
 impl<'a> Installed<'a> {
-    /// Reads the installation, and adds its other objects to `objects`. Fails if the removal could not finish.
+    /// Reads the installation, and adds its other objects to `objects`. Also returns why the removal could not finish.
     pub async fn read(
         cli: &'a Cli,
         connection: &'a Connection,
@@ -57,13 +58,24 @@ impl<'a> Installed<'a> {
         preview: &Preview,
         objects: &mut Objects,
         is_before_move: bool,
-    ) -> Result<Self> {
+    ) -> Result<(Self, Vec<Refusal>)> {
         let entries: Vec<&Entry> = removal.target.entries().collect();
         let agents = removal.target.agents(removal.cluster);
         let installed = Self {
             cli,
             connection,
             cni: preview.cni.clone(),
+            control_plane: machines
+                .iter()
+                .filter(|machine| {
+                    machine
+                        .local
+                        .iter()
+                        .flat_map(|local| &local.processes)
+                        .any(|process| process.name == "kube-apiserver")
+                })
+                .map(|machine| machine.node.clone())
+                .collect(),
             installation: gather::installation::read(connection, &entries, &agents, objects).await?,
             departure: match agents.is_empty() {
                 true => Departure::default(),
@@ -77,7 +89,7 @@ impl<'a> Installed<'a> {
             found.extend(unfit_nodes(preview));
             found.extend(installed.missing_rights().await);
         }
-        refuse(&preview.title, found).map(|()| installed)
+        Ok((installed, found))
     }
 
     fn agents(&self) -> impl Iterator<Item = &Object> {
@@ -107,7 +119,8 @@ impl<'a> Installed<'a> {
     /// In an outage no replacement can start, so no budget could recover: all pods stop at the same time.
     fn roll<'r>(&'r self, pods: Option<ChoosePods<'r>>) -> Roll<'r> {
         let (flags, is_outage) = (&self.cli.removal, self.departure.is_outage());
-        let names: Vec<String> = self.departure.nodes.keys().cloned().collect();
+        let mut names: Vec<String> = self.departure.nodes.keys().cloned().collect();
+        names.sort_by_key(|name| self.control_plane.contains(name));
         Roll {
             connection: self.connection,
             reason: format!("kubectl cni-purge {}", self.cni),
@@ -239,7 +252,12 @@ impl<'a> Installed<'a> {
                 // Pods need the room of nodes that an interrupted run has finished, but not restored.
                 roll.restore(names, &ui).await?;
             }
-            roll.try_run(permit, &ui, &stopped, detach).await
+            roll.try_run(permit, &ui, &stopped, detach).await?;
+            // Without a schedulable node, the Tigera operator fails before it removes its finalizers.
+            if !self.installation.resources.is_empty() {
+                roll.restore(&[], &ui).await?;
+            }
+            Ok::<(), Error>(())
         };
         let Err(error) = work.await else {
             return Ok(());

@@ -26,11 +26,11 @@ pub struct Repaired {
     pub id: &'static str,
     pub nodes: Vec<String>,
     pub description: String,
-    /// `planned`, `manual`, `fixed`, `undone` or `failed`.
+    /// `planned`, `manual`, `fixed`, `applied`, `undone` or `failed`.
     pub state: &'static str,
 }
 
-/// Prints the findings, the worst first, and what could not be read.
+/// Prints the findings, and what could not be read.
 ///
 /// # Errors
 /// A document that cannot be written.
@@ -64,6 +64,12 @@ pub fn show(
         }
     }
     super::unread(ui, unread);
+    if exit == Exit::Done {
+        ui.note(match extras.packets {
+            Some(_) => "not tested: NetworkPolicies, traffic to or from outside, and a new pod on each node",
+            None => "not tested: traffic between pods, to Services and to DNS; --probe sends it",
+        });
+    }
     Ok(exit)
 }
 

@@ -51,7 +51,9 @@ fn word<'a>(ui: &Ui, packets: impl Iterator<Item = &'a Sent>) -> String {
         (Some(true), _) => (0, styles.good("ok")),
         (None, _) => (1, styles.warn("?")),
         (Some(false), Kind::FullSize) => (2, styles.bad("MTU")),
-        (Some(false), _) => (3, styles.bad("FAIL")),
+        (Some(false), Kind::Udp) => (3, styles.bad("UDP")),
+        (Some(false), Kind::Tcp) => (4, styles.bad("TCP")),
+        (Some(false), _) => (5, styles.bad("FAIL")),
     });
     ranked.max().map_or_else(|| styles.dim("-"), |(_, word)| word)
 }

@@ -1,4 +1,4 @@
-//! What decides about a move from Calico to Cilium.
+//! What decides about a move to Cilium.
 
 use std::{collections::BTreeSet, net::Ipv4Addr};
 
@@ -7,6 +7,7 @@ use kube::api::ListParams;
 use serde_json::Value;
 use upkeep::Result;
 
+use super::source::Source;
 use crate::{
     access::Access,
     change::{Changer, Object},
@@ -23,7 +24,13 @@ pub const LABEL: &str = "v1.kubectl-upkeep/cilium";
 pub struct Facts<'a> {
     pub cluster: &'a Cluster,
     pub nodes: Vec<(&'a str, &'a Local)>,
-    pub calico: Option<&'a Agent>,
+    pub source: &'a Source<'a>,
+    /// That of the source.
+    pub agent: Option<&'a Agent>,
+    /// The version of the API server.
+    pub kubernetes: String,
+    pub has_dns: bool,
+    pub policies: Vec<Value>,
     pub cilium: Option<Cilium<'a>>,
     /// `/apis/GROUP/VERSION` of the resources of Calico.
     pub calico_api: &'static str,
@@ -58,7 +65,7 @@ impl Cilium<'_> {
 }
 
 impl<'a> Facts<'a> {
-    pub async fn read(changer: &Changer<'_>, access: &'a Access) -> Result<Self> {
+    pub async fn read(changer: &Changer<'_>, access: &'a Access, source: &'a Source<'a>) -> Result<Self> {
         let cluster = &access.cluster;
         let agent = |cni: &str| {
             Target::new(changer.catalogue, cni)?
@@ -83,10 +90,22 @@ impl<'a> Facts<'a> {
         } else {
             "/apis/projectcalico.org/v3"
         };
-        let (announcers, nodes) = changer
+        let (announcers, version, dns, policies, nodes) = changer
             .read(async |reader| {
                 futures::join!(
                     announcers(reader, calico_api),
+                    reader.get::<Value>("the version", "", "version"),
+                    reader.select_metadata(
+                        "services",
+                        "/api/v1/namespaces/kube-system/services",
+                        ListParams::default().labels("k8s-app=kube-dns")
+                    ),
+                    reader.list(
+                        "networkpolicies",
+                        "/apis/networking.k8s.io/v1/networkpolicies",
+                        ListParams::default(),
+                        Some::<Value>
+                    ),
                     reader.list_metadata("nodes", "/api/v1/nodes")
                 )
             })
@@ -100,7 +119,14 @@ impl<'a> Facts<'a> {
         Ok(Self {
             cluster,
             nodes: access.locals().collect(),
-            calico: agent("calico"),
+            source,
+            agent: agent(source.name),
+            kubernetes: version.unwrap_or_default()["gitVersion"]
+                .as_str()
+                .unwrap_or_default()
+                .to_owned(),
+            has_dns: dns.is_some_and(|found| !found.is_empty()),
+            policies,
             cilium,
             calico_api,
             announcers,
@@ -112,20 +138,19 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// A node that has just switched, and another one of each CNI. `remaining` still use Calico.
+    /// A node that has just switched, and another one of each CNI. `remaining` still use the source.
     pub fn probed_with(&self, node: &'a str, remaining: &BTreeSet<String>) -> Vec<&'a str> {
         let others = self.nodes.iter().map(|(name, _)| *name).filter(|name| *name != node);
-        let last = |uses_calico: bool| others.clone().rfind(|name| remaining.contains(*name) == uses_calico);
+        let last = |uses_source: bool| others.clone().rfind(|name| remaining.contains(*name) == uses_source);
         [Some(node), last(true), last(false)].into_iter().flatten().collect()
     }
 
-    /// The ranges of the IPPools, except those that this move has created.
-    pub fn calico_ranges(&self) -> impl Iterator<Item = &str> {
-        let pools = self
-            .cluster
-            .ranges
-            .iter()
-            .filter(|range| matches!(&range.source, RangeSource::IpPool(name) if !name.starts_with(NAME)));
+    /// The ranges of the source, except those that this move has created.
+    pub fn source_ranges(&self) -> impl Iterator<Item = &str> {
+        let pools = self.cluster.ranges.iter().filter(|range| match &range.source {
+            RangeSource::IpPool(name) => self.source.traits.pools && !name.starts_with(NAME),
+            other => !self.source.traits.pools && *other == RangeSource::Flannel,
+        });
         pools.map(|pool| pool.range.as_str())
     }
 }

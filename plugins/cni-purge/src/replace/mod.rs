@@ -1,11 +1,14 @@
-//! `calico --replace-with=cilium`: both networks run side by side while the nodes switch, one at a time.
+//! `--replace-with=cilium`: both networks run side by side while the nodes switch, one at a time.
 //!
 //! No step needs a local file: the configurations of nodes, cordons, a label and `cilium-config` show what is left.
 
+mod enforce;
 mod facts;
 mod objects;
 mod preflight;
+mod repairs;
 mod report;
+mod source;
 mod switch;
 mod values;
 
@@ -20,7 +23,9 @@ use upkeep::{
 
 use self::{
     facts::{Cilium, Facts},
+    repairs::Repairs,
     report::Report,
+    source::Source,
     switch::Mover,
 };
 use crate::{
@@ -29,26 +34,25 @@ use crate::{
     change::{Changer, right},
     cli::Cli,
     decide::{
-        gates::unread_cluster,
+        gates::{Refusal, unread_cluster},
         removal::{Removal, preview::Preview},
-        target::{Mode, Target},
+        target::Mode,
     },
     gather,
     purge::{self, installed::Installed, refuse},
 };
 
-const TITLE: &str = "Calico";
-
-pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Exit> {
+pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str) -> Result<Exit> {
+    let source = Source::new(catalogue, cni)?;
     let mut report = Report {
         dry_run: cli.removal.dry_run().name(),
         ..Report::default()
     };
     let result = Access::with(cli, ui, async |access, run| {
         access.read(cli, ui, catalogue).await?;
-        refuse(TITLE, unread_cluster(&access.cluster))?;
+        refuse(source.title, unread_cluster(&access.cluster))?;
         let changer = Changer::new(cli, ui, catalogue, access, run).await?;
-        Box::pin(replace(&changer, access, &mut report)).await
+        Box::pin(replace(&changer, access, &source, &mut report)).await
     })
     .await;
     if let Some(format) = cli.output.filter(|format| format.is_document()) {
@@ -57,11 +61,7 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Exit> {
     result.map(|()| Exit::Done)
 }
 
-fn calico(catalogue: &Catalogue) -> Result<Target<'_>> {
-    Target::new(catalogue, "calico").ok_or_else(|| Error::usage("the catalogue lacks Calico"))
-}
-
-async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) -> Result<()> {
+async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, report: &mut Report) -> Result<()> {
     let (
         Changer {
             cli,
@@ -71,24 +71,25 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
             ..
         },
         target,
-    ) = (changer, calico(changer.catalogue)?);
+    ) = (changer, &source.target);
     let removal = Removal {
         catalogue,
         cluster: &access.cluster,
-        target: &target,
+        target,
         mode: Mode::Uninstall,
     };
     let mut objects = gather::objects::read(api, target.entries()).await?;
     let preview = Preview::new(&removal, &access.machines, Some(&objects));
     // What would refuse the removal at the end refuses now.
-    let installed = Installed::read(cli, api, &removal, &access.machines, &preview, &mut objects, true).await?;
-    let facts = Facts::read(changer, access).await?;
+    let (installed, mut refusals) =
+        Installed::read(cli, api, &removal, &access.machines, &preview, &mut objects, true).await?;
+    let facts = Facts::read(changer, access, source).await?;
 
     let choose = |pod: &PlacedPod<'_>| installed.chooses(pod);
     let mut roll = Roll {
         connection: api,
         options: cli.removal.drain(Vec::new()),
-        reason: "kubectl cni-purge calico --replace-with=cilium".to_owned(),
+        reason: format!("kubectl cni-purge {} --replace-with=cilium", source.name),
         pods: Some(&choose),
         keeps_cordons: false,
     };
@@ -97,20 +98,26 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
     roll.options.names.clone_from(&report.nodes);
     (report.suspended_policies, report.lost_policies) =
         (installed.installation.network_policies.clone(), objects.policies);
-    let cilium = checked(changer, &facts, &cordoned, report)?;
+    if !report.nodes.is_empty() {
+        let plan = roll.plan(ui).await?;
+        refusals.extend(plan.check(ui).err().map(|error| {
+            Refusal::new(
+                [&[error.to_string()], error.causes()].concat().join("; "),
+                error.hints().join("; "),
+            )
+        }));
+        report.pods = plan.pods().len();
+        report.warnings.extend(plan.losses());
+    }
+    let cilium = checked(changer, access, &facts, &cordoned, refusals, report).await?;
     if report.nodes.is_empty()
         && cilium.is_final()
         && changer.find(&cilium.node_config().path, facts::NAME).await?.is_none()
     {
-        return remove(changer, cilium).await;
+        return remove(changer, source, cilium).await;
     }
-    if !report.nodes.is_empty() {
-        let plan = roll.plan(ui).await?;
-        plan.check(ui)?;
-        report.pods = plan.pods().len();
-        report.warnings.extend(plan.losses());
-    }
-    report.preview(ui);
+
+    report.preview(ui, source);
     let velero = cli.removal.velero.plan(api, &preview.namespaces(), ui).await?;
 
     let namespace = Some(cilium.agent.namespace.as_str());
@@ -126,7 +133,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
         .confirm(
             "--replace-with",
             rights,
-            format!("Replace Calico with Cilium in {}?", api.server),
+            format!("Replace {} with Cilium in {}?", source.title, api.server),
         )
         .await?
     else {
@@ -148,23 +155,26 @@ async fn replace(changer: &Changer<'_>, access: &Access, report: &mut Report) ->
     moved
 }
 
-/// Cilium, if both CNIs are fit. Otherwise it prints the values.
-fn checked<'a>(
+/// Cilium, if both CNIs are fit. Otherwise it prints the values, and all that is in the way.
+async fn checked<'a>(
     changer: &Changer<'_>,
+    access: &Access,
     facts: &'a Facts<'a>,
     cordoned: &[String],
+    mut refusals: Vec<Refusal>,
     report: &mut Report,
 ) -> Result<&'a Cilium<'a>> {
-    let (flags, cilium) = (&changer.cli.removal, facts.cilium.as_ref());
+    let (flags, cilium, title) = (&changer.cli.removal, facts.cilium.as_ref(), facts.source.title);
     if let Some(cilium) = cilium.filter(|_| report.nodes.is_empty()) {
-        return Ok(cilium);
+        return refuse(title, refusals).map(|()| cilium);
     }
-    refuse(TITLE, facts.refusals(&flags.ignore_preflight_errors))?;
+    refusals.extend(facts.refusals(&flags.ignore_preflight_errors));
+    let repairs = Repairs::read(changer, facts, &mut refusals).await?;
     let settings = facts.settings().ok_or_else(|| {
         Error::refused("found no free private range for Cilium").hint("install it with a range of your own, and re-run")
     })?;
     report.values = values::document(&settings);
-    if facts.unmasked().is_none() {
+    if facts.source.traits.pools && facts.unmasked().is_none() {
         report.warnings.push(
             "Calico has not exactly one range, so its policies see pods of Cilium with the addresses of their nodes"
                 .to_owned(),
@@ -174,16 +184,43 @@ fn checked<'a>(
         || vec!["it is not installed".to_owned()],
         |cilium| values::differences(&settings, cilium),
     );
-    let Some(cilium) = cilium.filter(|_| wrong.is_empty()) else {
-        changer.ui.document(&output::document(Format::Yaml, &report.values)?);
-        let error = Error::refused("Cilium has to run with these Helm values first").unchanged();
-        return Err(wrong
+    let fit = cilium.filter(|_| wrong.is_empty());
+    match fit {
+        Some(cilium) => refusals.extend(cilium.refusals(
+            &Vec::from_iter(report.nodes.iter().filter(|node| !cordoned.contains(node))),
+            flags.owner_suspended,
+        )),
+        None => changer.ui.document(&output::document(Format::Yaml, &report.values)?),
+    }
+    if !refusals.is_empty() {
+        refusals.extend(repairs.obstacles());
+        refusals.extend(wrong.iter().map(|why| {
+            Refusal::new(
+                format!("Cilium: {why}"),
+                "install Cilium only when nothing else is in the way",
+            )
+        }));
+        refuse(title, refusals)?;
+    }
+    if !repairs.obstacles().is_empty() {
+        // stdout can be the file of the values.
+        let aside = Changer::new(
+            changer.cli,
+            &changer.ui.aside(),
+            changer.catalogue,
+            access,
+            changer.maintenance,
+        )
+        .await?;
+        repairs.offer(&aside, access).await?;
+    }
+    let error = Error::refused("Cilium has to run with these Helm values first").unchanged();
+    fit.ok_or_else(|| {
+        wrong
             .into_iter()
             .fold(error, Error::caused_by)
-            .hint(report::install_hint(cilium)));
-    };
-    let waiting: Vec<&String> = report.nodes.iter().filter(|node| !cordoned.contains(node)).collect();
-    refuse(TITLE, cilium.refusals(&waiting, flags.owner_suspended)).map(|()| cilium)
+            .hint(report::install_hint(cilium))
+    })
 }
 
 /// With a network that is broken before, or without temporary pods, each switch would fail.
@@ -209,16 +246,16 @@ async fn move_all(mover: &Mover<'_>, roll: &Roll<'_>) -> Result<()> {
         roll.try_run(
             mover.changer.permit,
             &mover.changer.ui,
-            "some nodes still use Calico",
+            &format!("some nodes still use {}", mover.facts.source.title),
             switch,
         )
         .await?;
     }
     finish(mover).await?;
-    remove(mover.changer, mover.cilium).await
+    remove(mover.changer, mover.facts.source, mover.cilium).await
 }
 
-async fn remove(changer: &Changer<'_>, cilium: &Cilium<'_>) -> Result<()> {
+async fn remove(changer: &Changer<'_>, source: &Source<'_>, cilium: &Cilium<'_>) -> Result<()> {
     let Changer {
         cli,
         ui,
@@ -227,12 +264,12 @@ async fn remove(changer: &Changer<'_>, cilium: &Cilium<'_>) -> Result<()> {
         ..
     } = changer;
 
-    let (mut access, target) = (access::read(cli, ui, catalogue).await?, calico(catalogue)?);
+    let mut access = access::read(cli, ui, catalogue).await?;
     let removed = Box::pin(purge::remove(
         cli,
         ui,
         catalogue,
-        (&target, Mode::Uninstall),
+        (&source.target, Mode::Uninstall),
         &mut access,
         maintenance,
     ))
@@ -240,18 +277,21 @@ async fn remove(changer: &Changer<'_>, cilium: &Cilium<'_>) -> Result<()> {
     ui.warning(&report::final_warning(cilium));
     match removed? {
         Exit::Done => Ok(()),
-        exit => Err(Error::new(exit, "all pods use Cilium, but something of Calico is left")),
+        exit => Err(Error::new(
+            exit,
+            format!("all pods use Cilium, but something of {} is left", source.title),
+        )),
     }
 }
 
 /// Nodes can have joined meanwhile.
 async fn finish(mover: &Mover<'_>) -> Result<()> {
     let Changer { cli, ui, catalogue, .. } = &**mover.changer;
-    let (now, target) = (access::read(cli, ui, catalogue).await?, calico(catalogue)?);
+    let (now, target) = (access::read(cli, ui, catalogue).await?, &mover.facts.source.target);
     let removal = Removal {
         catalogue,
         cluster: &now.cluster,
-        target: &target,
+        target,
         mode: Mode::Uninstall,
     };
     let left = now.machines.iter().filter(|machine| {
@@ -263,7 +303,8 @@ async fn finish(mover: &Mover<'_>) -> Result<()> {
     match left.map(|machine| &machine.node).collect::<Vec<&String>>() {
         left if left.is_empty() => mover.finish().await,
         left => Err(Error::failed(format!(
-            "these nodes may still use Calico: {}",
+            "these nodes may still use {}: {}",
+            target.entry.title,
             list(left, 5)
         ))),
     }

@@ -7,11 +7,12 @@ use crate::change::{Edit, Object};
 
 /// In the pod of the agent.
 const CONFIG: &str = "/host/etc/cni/net.d/05-cilium.conflist";
+const CIDR_MODE: &str = "policy-cidr-match-mode";
 /// The values of the chart that [`Cilium::final_config`] stands for. The watcher also needs a permission that only the chart grants.
-pub const FINAL_VALUES: &str = "cni.customConf=false,policyEnforcementMode=default,ipv4NativeRoutingCIDR=,operator.unmanagedPodWatcher.restart=true";
+pub const FINAL_VALUES: &str = "cni.customConf=false,policyEnforcementMode=default,ipv4NativeRoutingCIDR=,operator.unmanagedPodWatcher.restart=true,operator.setNodeTaints=true,policyCIDRMatchMode=nodes";
 
 impl Cilium<'_> {
-    /// An exclusive agent would rename the configuration of Calico, which is the way back.
+    /// An exclusive agent would rename the configuration of the source, which is the way back.
     pub fn node_config(&self) -> Object {
         let defaults =
             json!({"write-cni-conf-when-ready": CONFIG, "custom-cni-conf": "false", "cni-exclusive": "false"});
@@ -48,6 +49,10 @@ impl Cilium<'_> {
                 ("write-cni-conf-when-ready", CONFIG),
             ] {
                 data[key] = json!(value);
+            }
+            // Otherwise an ipBlock matches no node, and so no API server.
+            if data[CIDR_MODE].as_str().is_none_or(str::is_empty) {
+                data[CIDR_MODE] = json!("nodes");
             }
             data.as_object_mut().map(|data| data.remove("ipv4-native-routing-cidr"));
         })

@@ -1,16 +1,20 @@
 //! Why the move must not begin, and which nodes it still has to switch. Pure.
 
+use ipnet::Ipv4Net;
+use serde_json::Value;
 use upkeep::ui::{command_on, list, rerun};
 
-use super::facts::{Cilium, Facts};
+use super::{
+    facts::{Cilium, Facts},
+    values::overlaps,
+};
 use crate::{
-    decide::{
-        doctor::{current, take_internal_ip},
-        gates::Refusal,
-        removal::NodePlan,
-    },
+    decide::{doctor::current, gates::Refusal, removal::NodePlan},
     facts::Local,
 };
+
+/// The version of Cilium with which the move is tested.
+pub const CHART: &str = "1.20.5";
 
 /// Whether new pods of a node get Cilium.
 pub fn is_switched(local: &Local) -> bool {
@@ -35,12 +39,8 @@ impl Facts<'_> {
     /// They apply before Cilium is installed.
     pub fn refusals(&self, ignored: &[String]) -> Vec<Refusal> {
         let optional = |check: &str, reason: String, fix: &str| {
-            let flag = format!(
-                "--ignore-preflight-errors={}",
-                [ignored, &[check.to_owned()]].concat().join(",")
-            );
             (!ignored.iter().any(|name| name.eq_ignore_ascii_case(check)))
-                .then(|| Refusal::new(reason, format!("{fix}; then run '{}'", rerun([flag.as_str()]))))
+                .then(|| Refusal::new(reason, format!("{fix}; then run '{}'", ignoring(ignored, check))))
         };
         let has_link = |name: &str| {
             self.nodes
@@ -48,13 +48,13 @@ impl Facts<'_> {
                 .flat_map(|(_, local)| &local.links)
                 .any(|link| link.name == name)
         };
-        let mut found: Vec<Refusal> = self.detection().into_iter().chain(self.reverse_path()).collect();
+        let (mut found, title) = (Vec::<Refusal>::new(), self.source.title);
         let blind = self
             .nodes
             .iter()
             .filter(|(_, local)| !local.tools.contains("conntrack") && !local.tools.contains("nf_conntrack"));
         let blind: Vec<&str> = blind.map(|(name, _)| *name).collect();
-        if !blind.is_empty() {
+        if !blind.is_empty() && self.unmasked().is_some() {
             found.push(Refusal::new(
                 format!(
                     "the probes cannot see the source addresses of packets on {}",
@@ -63,9 +63,9 @@ impl Facts<'_> {
                 "install the package conntrack there",
             ));
         }
-        if self.calico.is_none() {
+        if self.agent.is_none() {
             found.push(Refusal::new(
-                "Calico is not installed",
+                format!("{title} is not installed"),
                 "if it was deleted, replace --replace-with by --rescue",
             ));
         }
@@ -76,78 +76,127 @@ impl Facts<'_> {
             );
             found.extend(optional("BGP", reason, "set up the same peers for Cilium"));
         }
-        if has_link("wireguard.cali") {
-            found.extend(optional(
-                "Encryption",
-                "Calico encrypts with WireGuard, and traffic would lose that".to_owned(),
-                "add encryption to the values of Cilium",
-            ));
+        for (_, obstacle) in self.source.traits.links.iter().filter(|(name, _)| has_link(name)) {
+            let reason: String = format!("{title} {}", obstacle.reason);
+            found.extend(match &obstacle.check {
+                Some(check) => optional(check, reason, &obstacle.fix),
+                None => Some(Refusal::new(reason, &obstacle.fix)),
+            });
         }
-        if has_link("bpfin.cali") {
+        if self.source_ranges().any(|range| range.contains(':')) {
             found.push(Refusal::new(
-                "Calico uses eBPF, which bypasses the routes between both networks",
-                "first return to its iptables data plane and kube-proxy",
-            ));
-        }
-        if self.calico_ranges().any(|range| range.contains(':')) {
-            found.push(Refusal::new(
-                "Calico has an IPv6 pool, and the probes check only IPv4",
+                format!("{title} has an IPv6 range, and Cilium would get none"),
                 "move by the migration guide of Cilium",
             ));
         }
+        if !self.has_dns {
+            found.extend(optional(
+                "DNS",
+                "no probe can test DNS: no Service has the label k8s-app=kube-dns".to_owned(),
+                "label it, or plan to test DNS yourself",
+            ));
+        }
+        found.extend(self.versions().into_iter().filter_map(|reason| {
+            optional(
+                "Versions",
+                reason,
+                "update first, or choose an older chart from 1.16 on that supports this",
+            )
+        }));
+        found.extend(
+            self.changed_policies()
+                .and_then(|(reason, fix)| optional("Policies", reason, fix)),
+        );
         found
     }
 
-    /// After its next start, Calico could take `cilium_host` as the address of the node.
-    fn detection(&self) -> Option<Refusal> {
-        let agent = self.calico.filter(|agent| {
-            agent.env.get("IP_AUTODETECTION_METHOD").is_none_or(|method| {
-                method == "first-found" || (method.starts_with("skip-") && !method.contains("cilium"))
-            })
-        })?;
-        let is_internal = self.cluster.nodes.iter().all(|node| {
-            let chosen = node
-                .annotations
-                .get("projectcalico.org/IPv4Address")
-                .and_then(|address| address.split('/').next());
-            chosen.is_none_or(|chosen| node.addresses.iter().any(|address| address == chosen))
-        });
-        let hint = match is_internal {
-            true => format!("first run '{}'", take_internal_ip(agent)),
-            false => "first set its address detection to interface=NAME, with the link that it uses now".to_owned(),
+    /// An agent that is Ready has shown that it can run.
+    fn versions(&self) -> Vec<String> {
+        let numbers = |text: &str| -> Vec<u32> {
+            text.split(|c: char| !c.is_ascii_digit())
+                .filter_map(|part| part.parse().ok())
+                .collect()
         };
-        Some(Refusal::new(
-            "Calico takes the first link of a node, which can be one of Cilium",
-            hint,
-        ))
+        let is_old =
+            |kernel: &str| numbers(kernel) < numbers(if kernel.contains(".el8") { "4.18.0-553" } else { "5.10" });
+        let unproven = self.nodes.iter().filter(|(name, _)| {
+            self.cilium
+                .as_ref()
+                .is_none_or(|cilium| !cilium.agent.ready_on.contains(*name))
+        });
+        let old: Vec<String> = unproven
+            .filter(|(_, local)| is_old(&local.kernel))
+            .map(|(name, local)| format!("{name} has {}", local.kernel))
+            .collect();
+        let kernels =
+            (!old.is_empty()).then(|| format!("Cilium {CHART} needs Linux 5.10 or RHEL 8.10: {}", list(old, 5)));
+        let api = (self.cilium.is_none() && numbers(&self.kubernetes) < numbers("1.33")).then(|| {
+            format!(
+                "Cilium {CHART} supports Kubernetes from 1.33 on, and this is {}",
+                self.kubernetes
+            )
+        });
+        kernels.into_iter().chain(api).collect()
     }
 
-    /// A packet arrives through one tunnel, and its answer leaves through the other. Cilium turns off the setting for `all`.
-    fn reverse_path(&self) -> Option<Refusal> {
-        let is_strict = |local: &Local| {
-            ["vxlan", "tunl0"].iter().any(|link| {
-                local
-                    .sysctls
-                    .iter()
-                    .any(|(name, value)| name.starts_with(&format!("net.ipv4.conf.{link}")) && value == "1")
-            })
-        };
-        let strict: Vec<&str> = self
-            .nodes
+    /// The NetworkPolicies that would deny more than now, and what to do.
+    fn changed_policies(&self) -> Option<(String, &'static str)> {
+        let enforces: bool = self.source.target.entry.enforces_policies;
+        let ranges: Vec<Ipv4Net> = self.source_ranges().filter_map(|range| range.parse().ok()).collect();
+        let changed = self
+            .policies
             .iter()
-            .filter(|(_, local)| is_strict(local))
-            .map(|(name, _)| *name)
+            .filter(|policy| !enforces || ranges.iter().any(|pods| allows_by_address(policy, pods)));
+        let names: Vec<String> = changed
+            .map(|policy| {
+                ["namespace", "name"]
+                    .map(|key| policy["metadata"][key].as_str().unwrap_or_default())
+                    .join("/")
+            })
             .collect();
-        (!strict.is_empty()).then(|| {
-            Refusal::new(
+        (!names.is_empty()).then(|| match enforces {
+            true => (
                 format!(
-                    "rp_filter on the tunnel of Calico would drop the packets of Cilium on {}",
-                    list(strict, 5)
+                    "an ipBlock of these NetworkPolicies allows pods, but matches none in Cilium: {}",
+                    list(names, 10)
                 ),
-                "there, as root: 'sysctl -ew net/ipv4/conf/tunl0/rp_filter=2 net/ipv4/conf/vxlan.calico/rp_filter=2'",
-            )
+                "add selectors for the pods that they have to allow",
+            ),
+            false => (
+                format!(
+                    "{} ignores these NetworkPolicies, and Cilium will enforce them: {}",
+                    self.source.title,
+                    list(names, 10)
+                ),
+                "check that they allow what your pods need",
+            ),
         })
     }
+}
+
+fn allows_by_address(policy: &Value, pods: &Ipv4Net) -> bool {
+    fn each(list: &Value) -> impl Iterator<Item = &Value> {
+        list.as_array().into_iter().flatten()
+    }
+    let range = |text: &Value| text.as_str()?.parse::<Ipv4Net>().ok();
+    let peers = [("ingress", "from"), ("egress", "to")]
+        .into_iter()
+        .flat_map(|(rules, peers)| each(&policy["spec"][rules]).flat_map(move |rule| each(&rule[peers])));
+    peers.map(|peer| &peer["ipBlock"]).any(|block| {
+        range(&block["cidr"]).is_some_and(|allowed| overlaps(&allowed, pods))
+            && !each(&block["except"])
+                .filter_map(range)
+                .any(|except| except.contains(pods))
+    })
+}
+
+/// This command, with one more check to ignore.
+pub fn ignoring(ignored: &[String], check: &str) -> String {
+    rerun([format!(
+        "--ignore-preflight-errors={}",
+        [ignored, &[check.to_owned()]].concat().join(",")
+    )
+    .as_str()])
 }
 
 impl Cilium<'_> {
@@ -191,4 +240,5 @@ impl Cilium<'_> {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used)]
 mod tests;

@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde_json::Value;
 use upkeep::ui::{Ui, command, escape, foreign_flags, list, plural, target_flags};
 
-use super::{facts::Cilium, objects::FINAL_VALUES};
+use super::{facts::Cilium, objects::FINAL_VALUES, preflight::CHART, source::Source};
 use crate::facts::Policies;
 
 #[derive(Default, Serialize)]
@@ -13,7 +13,7 @@ pub struct Report {
     pub dry_run: &'static str,
     /// For the chart, during the move.
     pub values: Value,
-    /// Those that use Calico at the start, in their order.
+    /// Those that use the source at the start, in their order.
     pub nodes: Vec<String>,
     pub pods: usize,
     pub suspended_policies: Policies,
@@ -22,19 +22,25 @@ pub struct Report {
 }
 
 impl Report {
-    pub fn preview(&self, ui: &Ui) {
+    pub fn preview(&self, ui: &Ui, source: &Source<'_>) {
+        let remove: String = format!("remove {} from all nodes and from the cluster", source.title);
         let switch = format!(
             "one at a time, for {}: evacuate it, switch it to Cilium, restart its DaemonSet pods, probe, uncordon it",
             list(&self.nodes, 10)
         );
         let first = [
-            "probe the pod network",
-            "create a CiliumNodeConfig, and a disabled IPPool for the range of Cilium",
+            "probe the pod network, and note which connections the policies allow",
+            if source.traits.pools {
+                "create a CiliumNodeConfig, and a disabled IPPool for the range of Cilium"
+            } else {
+                "create a CiliumNodeConfig"
+            },
             &switch,
         ];
         let last = [
             "turn on policies in cilium-config, and restart the agents of Cilium",
-            "remove Calico from all nodes and from the cluster",
+            "compare the allowed and denied connections, and the Ready pods",
+            &remove,
         ];
         ui.status("Steps:");
         ui.steps(
@@ -82,7 +88,7 @@ fn helm(cilium: Option<&Cilium<'_>>, more: &[&str]) -> String {
     let mode = if cilium.is_some() {
         vec!["--reuse-values", "--version", version.unwrap_or("VERSION")]
     } else {
-        vec!["--install"]
+        vec!["--install", "--version", CHART]
     };
     let words = [release.as_deref().unwrap_or("cilium"), "cilium/cilium", "-n", namespace]
         .into_iter()

@@ -4,10 +4,10 @@ use std::{cell::RefCell, collections::BTreeSet};
 
 use k8s_openapi::api::core::v1::Pod;
 use kube::{ResourceExt as _, api::ListParams};
-use upkeep::{Error, Result, finding::Level, ssh::Host, ui::escape};
+use upkeep::{Error, Result, ssh::Host, ui::escape};
 
 use super::{
-    facts::{Cilium, Facts, LABEL, NAME},
+    facts::{Cilium, Facts},
     objects,
     preflight::is_switched,
 };
@@ -33,25 +33,13 @@ pub struct Mover<'a> {
     pub access: &'a Access,
     pub facts: &'a Facts<'a>,
     pub cilium: &'a Cilium<'a>,
-    /// The nodes that still use Calico.
+    /// The nodes that still use the source.
     pub remaining: RefCell<BTreeSet<String>>,
 }
 
 impl Mover<'_> {
-    pub async fn prepare(&self) -> Result<()> {
-        for object in self
-            .cilium
-            .pools(self.facts.calico_api)
-            .into_iter()
-            .chain([self.cilium.node_config()])
-        {
-            self.changer.create(&object).await?;
-        }
-        Ok(())
-    }
-
     pub async fn switch(&self, node: &str) -> Result<()> {
-        let (host, ui) = (self.access.reach(node)?, &self.changer.ui);
+        let (host, ui, title) = (self.access.reach(node)?, &self.changer.ui, self.facts.source.title);
         self.changer.save_node(&host).await?;
         let Err(error) = self.forth(&host).await else {
             self.remaining.borrow_mut().remove(node);
@@ -59,8 +47,8 @@ impl Mover<'_> {
             return Ok(());
         };
         match self.back(&host).await {
-            Ok(()) => ui.data(&format!("node/{} switched back to Calico", escape(node))),
-            Err(why) => ui.error(&why.hint(format!("node/{node} is not back on Calico: keep it cordoned"))),
+            Ok(()) => ui.data(&format!("node/{} switched back to {title}", escape(node))),
+            Err(why) => ui.error(&why.hint(format!("node/{node} is not back on {title}: keep it cordoned"))),
         }
         Err(error)
     }
@@ -73,7 +61,7 @@ impl Mover<'_> {
         }
         changer.await_ready(agent, node).await?;
         let before = self.residents(node).await?;
-        self.leave(host, "calico").await?;
+        self.leave(host, self.facts.source.name).await?;
         let nodes = self.facts.probed_with(node, &self.remaining.borrow());
         self.probe(&nodes, Some(node)).await?;
         // Otherwise, all pods of an ingress controller could be down at the same time.
@@ -116,9 +104,12 @@ impl Mover<'_> {
             .configs
             .iter()
             .flat_map(|config| &config.plugins)
-            .any(|plugin| plugin.kind == "calico")
+            .any(|plugin| self.facts.source.target.entry.plugins.contains(&plugin.kind))
         {
-            return Err(Error::failed("the CNI configuration of Calico is missing"));
+            return Err(Error::failed(format!(
+                "the CNI configuration of {} is missing",
+                self.facts.source.title
+            )));
         }
         let file = current(&local)
             .filter(|_| is_switched(&local))
@@ -166,7 +157,7 @@ impl Mover<'_> {
     pub async fn probe(&self, nodes: &[&str], fresh: Option<&str>) -> Result<()> {
         let kinds: Vec<Kind> = Kind::USUAL
             .into_iter()
-            .chain([Kind::Tcp])
+            .filter(|kind| *kind != Kind::Dns || !self.changer.cli.removal.ignores("DNS"))
             .chain(self.facts.unmasked().map(|_| Kind::Source))
             .collect();
         let probe = Probe {
@@ -175,23 +166,15 @@ impl Mover<'_> {
             limit: self.changer.cli.timeout * 2,
             kinds: &kinds,
             nodes,
-            fresh,
+            fresh: fresh.as_slice(),
         };
         let mut problems: Vec<(String, String)> = Vec::new();
         for _ in 0..PROBES {
-            let report = Box::pin(probe.run()).await;
-            if let Some(pods) = &self.access.pods {
-                pods.delete_all(&self.changer.ui).await;
-            }
-            let report = report?;
+            let report = probe.run().await?;
             problems = report
-                .findings
-                .into_iter()
-                .map(|finding| (finding.evidence, finding.hint.unwrap_or_default()))
+                .problems()
+                .map(|(why, hint)| (why.to_owned(), hint.to_owned()))
                 .collect();
-            let (gaps, left_out): (Vec<_>, Vec<_>) =
-                report.unread.into_iter().partition(|gap| gap.level >= Level::Warn);
-            problems.extend(gaps.into_iter().map(|gap| (gap.evidence, gap.hint)));
             let mut own = report
                 .packets
                 .iter()
@@ -204,9 +187,6 @@ impl Mover<'_> {
                 )
             }));
             if problems.is_empty() {
-                left_out
-                    .iter()
-                    .for_each(|gap| self.changer.ui.warning(&escape(&gap.evidence)));
                 return Ok(());
             }
         }
@@ -220,40 +200,11 @@ impl Mover<'_> {
     }
 
     /// Returns whether it has changed.
-    async fn label(&self, node: &str, is_set: bool) -> Result<bool> {
+    pub async fn label(&self, node: &str, is_set: bool) -> Result<bool> {
         let edit = objects::label(self.changer.get("/api/v1/nodes", node).await?, is_set);
         self.changer
             .apply(&edit, if is_set { "labeled" } else { "unlabeled" })
             .await?;
         Ok(edit.is_needed())
-    }
-
-    /// Makes Cilium the only CNI, with policies. The label marks the agents that still have to restart.
-    pub async fn finish(&self) -> Result<()> {
-        let (changer, cilium) = (self.changer, self.cilium);
-        if !cilium.is_final() {
-            // It tells a second run that agents may have to restart.
-            changer.create(&cilium.node_config()).await?;
-            for (node, _) in &self.facts.nodes {
-                self.label(node, true).await?;
-            }
-            changer.apply(&cilium.final_config(), "configured").await?;
-        }
-        let labeled = changer
-            .read(async |reader| {
-                reader
-                    .select_metadata("nodes", "/api/v1/nodes", ListParams::default().labels(LABEL))
-                    .await
-            })
-            .await?;
-        for node in labeled.into_iter().flatten() {
-            changer.stop(cilium.agent, &node.name).await?;
-            changer.await_ready(cilium.agent, &node.name).await?;
-            self.label(&node.name, false).await?;
-        }
-        if let Some(config) = changer.find(&cilium.node_config().path, NAME).await? {
-            changer.delete(&config).await?;
-        }
-        Ok(())
     }
 }

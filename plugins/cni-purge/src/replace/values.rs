@@ -1,4 +1,4 @@
-//! The Helm values with which Cilium runs beside Calico in this cluster, and whether it has them. Pure.
+//! The Helm values with which Cilium runs beside the source in this cluster, and whether it has them. Pure.
 
 use std::net::Ipv4Addr;
 
@@ -124,8 +124,8 @@ impl Facts<'_> {
     /// The range to which Cilium sends with the addresses of its pods, so that the policies of Calico recognise them. It can
     /// have only one.
     pub fn unmasked(&self) -> Option<Ipv4Net> {
-        let ranges = Ipv4Net::aggregate(&self.calico_ranges().filter_map(|range| range.parse().ok()).collect());
-        (ranges.len() == 1).then(|| ranges[0])
+        let ranges = Ipv4Net::aggregate(&self.source_ranges().filter_map(|range| range.parse().ok()).collect());
+        (self.source.traits.pools && ranges.len() == 1).then(|| ranges[0])
     }
 
     /// VPNs replace the default route by wide ones, which do not count.
@@ -205,7 +205,8 @@ impl Facts<'_> {
 
 /// As a file for `helm --values`.
 pub fn document(settings: &[Setting]) -> Value {
-    let mut values = json!({});
+    // If the agents cannot start, their taints would keep all new pods from the nodes.
+    let mut values = json!({"operator": {"setNodeTaints": false}});
     for Setting { path, value, .. } in settings {
         *path.split('.').fold(&mut values, |values, key| &mut values[key]) = value.clone();
     }

@@ -16,7 +16,7 @@ use super::{
     plan::sandboxes::{attached, has_plugin, unclear},
     target::{Mode, Target},
 };
-use crate::facts::{Agent, Cluster, Local, Process, Sandbox};
+use crate::facts::{Agent, Backend, Cluster, Local, Process, Sandbox};
 
 /// How many pods a refusal names.
 const SHOWN: usize = 5;
@@ -109,6 +109,8 @@ pub fn refusals<'a>(context: &Context<'a>, node: &str, target: &Target<'a>, mode
         connection::client(local, target, &own),
         users::configuration(context, target, &own),
         users::cluster(context),
+        users::traffic(context, target, &own).filter(|_| mode != Mode::Reset),
+        borrowed_iptables(local).filter(|_| mode == Mode::Reset),
         unread_programs(local, target, &own),
         services(local, target, &own, &others).filter(|_| !context.cluster.is_absent && mode != Mode::Reset),
         read_only(local, node),
@@ -136,6 +138,17 @@ fn incomplete(local: &Local) -> Option<Refusal> {
     Some(match what.as_str() {
         "everything" => Refusal::new(why, "re-run the command"),
         what => Refusal::new(format!("cannot read its state: {what}: {why}"), hint),
+    })
+}
+
+/// A container can lend the program, but none runs after a reset.
+fn borrowed_iptables(local: &Local) -> Option<Refusal> {
+    let lacks: bool = local.tools.contains("iptables-nft") && !local.tools.contains("iptables-legacy");
+    (lacks && local.tables.iter().any(|table| table.id.backend == Backend::Legacy)).then(|| {
+        Refusal::new(
+            "it has tables of iptables-legacy, but not the program",
+            "install it there, or move its CNI to iptables-nft and restart the node",
+        )
     })
 }
 

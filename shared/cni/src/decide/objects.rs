@@ -10,6 +10,12 @@ use crate::facts::{NodeResidue, Object};
 /// The condition that keeps pods away from a node. Nothing else clears it after the CNI was removed.
 const UNAVAILABLE: &str = "NetworkUnavailable";
 
+/// Its reason while an agent runs, by the domain of the annotations of that CNI.
+const RUNNING: [(&str, &str); 2] = [
+    ("projectcalico.org/", "CalicoIsUp"),
+    ("flannel.alpha.coreos.com/", "FlannelIsUp"),
+];
+
 /// The steps of the deletion, in their order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
@@ -140,11 +146,30 @@ pub fn node_patch(node: &Value, residue: &NodeResidue) -> Vec<Value> {
     patch
 }
 
+/// Removes the condition with which the agent has said that it runs.
+fn without_running(node: &Value, residue: &NodeResidue) -> Vec<Value> {
+    let is_own = |condition: &Value| {
+        RUNNING.iter().any(|(domain, reason)| {
+            condition["reason"] == *reason && residue.annotations.iter().any(|name| name.starts_with(domain))
+        })
+    };
+    let mut conditions = node["status"]["conditions"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .enumerate();
+    conditions
+        .find(|(_, condition)| is_own(condition))
+        .into_iter()
+        .flat_map(|(at, condition)| removal(&format!("/status/conditions/{at}"), condition))
+        .collect()
+}
+
 /// The JSON patch for the status of a node that clears `NetworkUnavailable`, if the CNI has set it. The controller manager
 /// then removes the taint that belongs to it.
 pub fn status_patch(node: &Value, residue: &NodeResidue, now: &str) -> Vec<Value> {
     let Some(reason) = &residue.unavailable else {
-        return Vec::new();
+        return without_running(node, residue);
     };
     let mut conditions = node["status"]["conditions"].as_array().into_iter().flatten();
     let is_own = |condition: &Value| {

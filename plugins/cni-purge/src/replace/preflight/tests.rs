@@ -1,11 +1,23 @@
 use super::*;
-use crate::facts::{AddressRange, Agent, Cluster, Link, RangeSource};
+use crate::{
+    catalogue::Catalogue,
+    facts::{AddressRange, Agent, Cluster, Link, RangeSource, Route},
+    replace::source::Source,
+};
 
 /// A fit cluster, after changes that are named by words.
 fn with_facts<T>(words: &str, ask: impl FnOnce(Facts<'_>) -> T) -> T {
     let (mut cluster, mut local, mut agent): (Cluster, Local, Agent) = Default::default();
     let (mut method, mut announcers): (&str, Vec<String>) = ("interface=eth0", Vec::new());
     local.tools.insert("conntrack".to_owned());
+    local.kernel = "5.15.0".to_owned();
+    local.routes.push(Route {
+        destination: "10.0.1.0/26".to_owned(),
+        device: Some("eth0.7".to_owned()),
+        gateway: Some(String::new()),
+        ..Route::default()
+    });
+    let (mut cni, mut kubernetes, mut policies): (&str, &str, Vec<Value>) = ("calico", "v1.36.0", Vec::new());
     for (kind, value) in words.split_whitespace().filter_map(|word| word.split_once(':')) {
         match kind {
             "pool" => cluster.ranges.push(AddressRange {
@@ -17,7 +29,14 @@ fn with_facts<T>(words: &str, ask: impl FnOnce(Facts<'_>) -> T) -> T {
                 ..Link::default()
             }),
             "tool" => local.tools = [value.to_owned()].into(),
-            "rp_filter" => local.sysctls = [("net.ipv4.conf.tunl0.rp_filter".to_owned(), value.to_owned())].into(),
+            "rp_filter" => local.sysctls = [("net.ipv4.conf.eth0/7.rp_filter".to_owned(), value.to_owned())].into(),
+            "cni" => cni = value,
+            "api" => kubernetes = value,
+            "kernel" => value.clone_into(&mut local.kernel),
+            "block" => {
+                let ranges: Vec<&str> = value.split('-').collect();
+                policies.push(serde_json::json!({"spec": {"egress": [{"to": [{"ipBlock": {"cidr": ranges[0], "except": ranges[1..]}}]}]}}));
+            }
             "method" => method = value,
             "peer" => announcers.push(value.to_owned()),
             _ => unreachable!("{kind}"),
@@ -29,7 +48,11 @@ fn with_facts<T>(words: &str, ask: impl FnOnce(Facts<'_>) -> T) -> T {
     ask(Facts {
         cluster: &cluster,
         nodes: vec![("cp1", &local), ("w1", &local), ("w2", &local)],
-        calico: Some(&agent),
+        source: &Source::new(&Catalogue::built_in().unwrap(), cni).unwrap(),
+        agent: Some(&agent),
+        kubernetes: kubernetes.to_owned(),
+        has_dns: true,
+        policies,
         cilium: None,
         calico_api: "",
         announcers,
@@ -48,11 +71,17 @@ fn each_obstacle_is_named_and_few_can_be_ignored() {
         ("link:wireguard.cali", "encryption", ""),
         ("peer:router", "", "by BGP"),
         ("peer:router", "bgp", ""),
-        ("tool:nft", "", "source addresses"),
-        ("rp_filter:1", "", "rp_filter"),
-        ("method:first-found", "", "first link"),
-        ("method:skip-interface=tun.*", "", "first link"),
-        ("method:skip-interface=cilium.*", "", ""),
+        ("pool:10.0.0.0/16 tool:nft", "", "source addresses"),
+        ("cni:flannel tool:nft", "", ""),
+        ("cni:flannel link:flannel-wg", "", "Flannel encrypts"),
+        ("kernel:5.4.0-150-generic", "", "Linux 5.10"),
+        ("kernel:4.18.0-348.el8.x86_64", "", "Linux 5.10"),
+        ("kernel:4.18.0-553.el8_10.x86_64", "", ""),
+        ("api:v1.23.17", "", "v1.23.17"),
+        ("pool:10.0.0.0/16 block:0.0.0.0/0", "", "ipBlock"),
+        ("pool:10.0.0.0/16 block:0.0.0.0/0-10.0.0.0/8", "", ""),
+        ("pool:10.0.0.0/16 block:192.168.0.1/32", "", ""),
+        ("cni:flannel block:192.168.0.1/32", "", "will enforce"),
     ] {
         let found: Vec<Refusal> = with_facts(words, |facts| facts.refusals(&[ignored.to_owned()]));
         assert_eq!(found.len(), usize::from(!wanted.is_empty()), "{words}: {found:?}");
@@ -69,6 +98,27 @@ fn a_begun_node_comes_first_and_the_control_plane_last() {
         assert_eq!(
             with_facts("", |facts| facts.remaining(&[], &[cordoned.to_owned()])).join(" "),
             wanted
+        );
+    }
+}
+
+#[test]
+fn the_detection_and_strict_links_get_repairs() {
+    for (words, wanted) in [
+        ("pool:10.0.0.0/16 rp_filter:1", (false, 3)),
+        ("pool:10.0.0.0/16 rp_filter:2", (false, 0)),
+        ("method:first-found", (true, 0)),
+        ("method:skip-interface=tun.*", (true, 0)),
+        ("method:skip-interface=cilium.*", (false, 0)),
+        ("cni:flannel method:first-found rp_filter:1", (false, 0)),
+    ] {
+        assert_eq!(
+            with_facts(words, |facts| (
+                facts.guessing_agent().is_some(),
+                facts.strict_links().len()
+            )),
+            wanted,
+            "{words}"
         );
     }
 }

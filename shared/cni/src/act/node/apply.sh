@@ -26,9 +26,9 @@ restore() {
 	program=$(saver "${tool%-*}" "${tool#*-}")
 	program=${program%-save}-restore
 	# Other programs can lock the rules. Old releases cannot wait for them.
-	lock=-w
-	$limit "$program" -n -w </dev/null 2>/dev/null || lock=''
-	$limit "$program" -n $lock
+	lock=-w lent=$(lender "$program")
+	$limit $lent "$program" -n -w </dev/null 2>/dev/null || lock=''
+	$limit $lent "$program" -n $lock
 }
 
 # Unlike `ipset restore`, this continues after an error. Its exit code is always 0.

@@ -68,7 +68,7 @@ fn shown(table: &Table) -> Option<String> {
         Family::V4 => "ip",
         Family::V6 => "ip6",
     };
-    let is_shown = table.id.backend == Backend::Nft && !table.is_incompatible;
+    let is_shown = table.id.backend == Backend::Nft && !table.is_incompatible && table.hidden.is_none();
     is_shown.then(|| format!("{family} {}\n", table.id.name))
 }
 

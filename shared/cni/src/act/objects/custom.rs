@@ -134,11 +134,15 @@ impl Lists<'_> {
         if let Some(finalizer) = other_finalizers(&object, self.finalizers).first() {
             let metadata = &object["metadata"];
             let name = metadata["name"].as_str().unwrap_or_default();
+            let [delete, finalize] = [("kubectl delete", &["--wait=false"][..]), ("kubectl finalize", &[])]
+                .map(|(verb, flags)| command_on(verb, self.definition, name, metadata["namespace"].as_str(), flags));
             let name = match metadata["namespace"].as_str() {
                 Some(namespace) => format!("{namespace}/{name}"),
                 None => name.to_owned(),
             };
-            let why = format!("{name} has the finalizer {finalizer}, which only its own controller may remove");
+            let why = format!(
+                "{name} has the finalizer {finalizer}, which only its own controller may remove; if that is gone: '{delete}', then '{finalize}'"
+            );
             return self.fail(why);
         }
         self.items.push(object);

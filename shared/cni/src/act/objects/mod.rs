@@ -113,7 +113,17 @@ impl Removal<'_> {
         let left = self.api.delete(object).await?;
         match left.is_empty() {
             true => Ok(()),
-            false => Err(format!("its deletion waits for its finalizers: {}", left.join(", "))),
+            false => Err(format!(
+                "its deletion waits for its finalizers: {}; '{}' resolves that",
+                left.join(", "),
+                command_on(
+                    "kubectl finalize",
+                    &object.reference.kind,
+                    &object.reference.name,
+                    object.reference.namespace.as_deref(),
+                    &[]
+                )
+            )),
         }
     }
 

@@ -42,7 +42,8 @@ impl Removal<'_> {
                 self.save(&original)?;
                 is_saved = true;
             }
-            for (subresource, patch) in [(None, own), (Some("status"), status)] {
+            // The annotations show a second run whose condition it is.
+            for (subresource, patch) in [(Some("status"), status), (None, own)] {
                 if patch.is_empty() {
                     continue;
                 }

@@ -141,10 +141,21 @@ impl<'a> Context<'a> {
     /// Whether an entry has a DaemonSet, or a CNI configuration on the node. If a part has a DaemonSet of its own, the
     /// configuration is a leftover, for example after a migration from Canal to Flannel.
     fn is_installed(&self, entry: &'a Entry) -> bool {
-        let mut configs = self.local.configs.iter();
+        let renamed = self.cnis().flat_map(|other| &other.renames).flat_map(|ending| {
+            self.local
+                .files
+                .keys()
+                .filter_map(move |path| path.strip_suffix(ending))
+        });
+        let mut configs = self
+            .local
+            .configs
+            .iter()
+            .map(|config| config.path.as_str())
+            .chain(renamed);
         let mut parts = self.cnis().filter(|part| entry.parts.contains(&part.name));
         self.agents(entry).next().is_some()
-            || configs.any(|config| any(&entry.configs, file_name(&config.path)))
+            || configs.any(|path| any(&entry.configs, file_name(path)))
                 && !parts.any(|part| self.agents(part).next().is_some())
     }
 }

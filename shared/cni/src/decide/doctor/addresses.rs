@@ -1,6 +1,11 @@
 //! C04: the address of the node that a CNI has chosen for its tunnels and routes.
 
-use std::{collections::BTreeMap, net::IpAddr};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::IpAddr,
+};
+
+use ipnet::IpNet;
 
 use upkeep::ui::command;
 
@@ -60,7 +65,7 @@ pub fn duplicate(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let text = format!("{title} uses the address {address} on all of them, so their pods cannot connect");
         let problem = Problem::new(Level::Crit, text, choose(context, title));
         for node in nodes.iter().filter(|_| address.is_ipv4()) {
-            context.offer_setting("C04", node, title, Setting::InternalAddress);
+            offer(context, node, title);
         }
         nodes.into_iter().map(move |node| (node, problem.clone()))
     });
@@ -97,10 +102,14 @@ fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> 
             Level::Crit,
             format!("{title} uses the address {chosen}, which the node no longer has"),
         ),
-        Some(Some(Link { name, kind, .. })) if WRONG.contains(&kind.as_str()) => (
-            Level::Crit,
-            format!("{title} uses the address {chosen} of {name} ({kind}), which does not connect the nodes"),
-        ),
+        Some(Some(Link { name, kind, .. }))
+            if WRONG.contains(&kind.as_str()) && !works(context, entry, node, name, chosen) =>
+        {
+            (
+                Level::Crit,
+                format!("{title} uses the address {chosen} of {name} ({kind}), which does not connect the nodes"),
+            )
+        }
         // A network of its own for pods is common.
         _ => (
             Level::Info,
@@ -108,7 +117,7 @@ fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> 
         ),
     };
     if level == Level::Crit && chosen.is_ipv4() {
-        context.offer_setting("C04", node, title, Setting::InternalAddress);
+        offer(context, node, title);
     }
     let fix = choose(context, title);
     let hint = match level {
@@ -116,6 +125,73 @@ fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> 
         _ => fix,
     };
     Problem::new(level, text, hint)
+}
+
+/// Whether a person has told Calico which link to take.
+fn has_method(agent: &Agent) -> bool {
+    agent
+        .env
+        .get("IP_AUTODETECTION_METHOD")
+        .is_some_and(|method| !["", "first-found", "kubernetes-internal-ip"].contains(&method.as_str()))
+}
+
+/// Whether the link was chosen and its agent is Ready, or it leads to the address that another node has taken.
+fn works(context: &Context<'_>, entry: &Entry, node: &str, link: &str, own: IpAddr) -> bool {
+    let routes = context
+        .local(node)
+        .into_iter()
+        .flat_map(|local| &local.routes)
+        .filter(|route| route.device.as_deref() == Some(link));
+    // A proxy takes all traffic by wide routes.
+    let ranges: Vec<IpNet> = routes
+        .filter_map(|route| {
+            route
+                .destination
+                .parse()
+                .ok()
+                .or_else(|| address(&route.destination).map(IpNet::from))
+        })
+        .filter(|range| range.prefix_len() >= 8)
+        .collect();
+    let mut others = context.cluster.nodes.iter().flat_map(|other| chosen(context, other));
+    context
+        .agents(entry)
+        .any(|agent| has_method(agent) && agent.ready_on.contains(node))
+        || others.any(|(_, other)| other != own && ranges.iter().any(|range| range.contains(&other)))
+}
+
+/// The method holds for all nodes. So each needs an InternalIP of its own on a fit link, and the repair names all that change.
+fn offer(context: &Context<'_>, node: &str, title: &str) {
+    let mut taken: BTreeSet<IpAddr> = BTreeSet::new();
+    let mut changing: Vec<&str> = vec![node];
+    for other in context.cluster.nodes.iter().filter(|other| !other.is_without_linux) {
+        let Some(internal) = other
+            .addresses
+            .iter()
+            .filter_map(|text| address(text))
+            .find(IpAddr::is_ipv4)
+        else {
+            return;
+        };
+        let mut links = context.local(&other.name).into_iter().flat_map(|local| &local.links);
+        if !taken.insert(internal)
+            || links.any(|link| link.kind == "tun" && link.addresses.iter().any(|text| address(text) == Some(internal)))
+        {
+            return;
+        }
+        if other
+            .annotations
+            .get(CHOSEN[0])
+            .is_some_and(|text| address(text) != Some(internal))
+        {
+            changing.push(&other.name);
+        }
+    }
+    if !context.cluster.agents.iter().any(has_method) {
+        for node in changing {
+            context.offer_setting("C04", node, title, Setting::InternalAddress);
+        }
+    }
 }
 
 /// How to choose another address.
@@ -181,6 +257,17 @@ mod tests {
         assert_eq!(said("192.168.7.1/24")[0].0, Level::Info);
         assert!(said("10.0.0.9/24")[0].1.ends_with("which the node no longer has"));
         assert!(said("10.0.0.1/24").is_empty());
+    }
+
+    #[test]
+    fn c04_a_method_that_works_stays() {
+        let mut case: Case = case("172.17.0.1/16");
+        case.cluster.agents[0]
+            .env
+            .insert("IP_AUTODETECTION_METHOD".to_owned(), "interface=docker0".to_owned());
+        assert_eq!(case.found("C04")[0].level, Level::Info);
+        case.cluster.agents[0].ready_on.clear();
+        assert_eq!(case.found("C04")[0].level, Level::Crit);
     }
 
     #[test]

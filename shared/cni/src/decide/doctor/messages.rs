@@ -23,7 +23,7 @@ struct Known {
 const INSTALL_CALICO: &str = "apply the manifest of the installed Calico version again: it creates what is missing";
 
 /// The first match counts.
-static KNOWN: [Known; 19] = [
+static KNOWN: [Known; 20] = [
     Known {
         id: "C27",
         parts: &["cached result", "unexpected end of JSON input"],
@@ -120,8 +120,14 @@ static KNOWN: [Known; 19] = [
     Known {
         id: "C09",
         parts: &["no IP addresses available in range"],
-        meaning: "all addresses of the node are reserved, some of them for pods that no longer exist",
+        meaning: "all addresses of the node are reserved",
         hint: || "compare the files in /var/lib/cni/networks on node NODE with 'crictl pods'".into(),
+    },
+    Known {
+        id: "C09",
+        parts: &["failed to request", " addresses"],
+        meaning: "no IPPool has a free address for the node",
+        hint: || "add an IPPool, or check the node selectors and the limits for blocks of the others".into(),
     },
     Known {
         id: "C02",

@@ -2,6 +2,7 @@
 
 mod cluster;
 mod connection;
+mod traffic;
 
 use std::collections::BTreeMap;
 

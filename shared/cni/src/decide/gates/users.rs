@@ -5,10 +5,10 @@ use crate::{
     decide::{
         Claim, Item,
         claim::Context,
-        plan::sandboxes::{multus, old_shim},
+        plan::sandboxes::{attached, multus, old_shim},
         target::Target,
     },
-    facts::Config,
+    facts::{Config, Route, Sandbox},
 };
 
 /// Without the plugin of the CNI, no pod could start with the configuration that the runtime uses afterwards.
@@ -49,6 +49,53 @@ pub fn configuration(context: &Context<'_>, target: &Target<'_>, own: &[&Claim])
         format!("{path} belongs to another CNI, and calls the plugin {called} of {title}"),
         "remove this plugin from the configuration of that CNI first",
     ))
+}
+
+/// Pods of another CNI can depend on the routes of this one, as those of Canal do on the tunnel of Flannel.
+pub fn traffic(context: &Context<'_>, target: &Target<'_>, own: &[&Claim]) -> Option<Refusal> {
+    let (local, title) = (context.local, &target.entry.title);
+    let is_its = |route: &Route| {
+        own.iter().any(|claim| match &claim.item {
+            Item::Route(own) => own == route,
+            Item::Link(link) => route.device.as_ref() == Some(&link.name),
+            _ => false,
+        })
+    };
+    let routes: Vec<&Route> = local
+        .routes
+        .iter()
+        .filter(|route| route.gateway.is_some() && context.leads_to_pods(route))
+        .collect();
+    let link: &String = routes
+        .first()
+        .filter(|_| routes.iter().copied().all(is_its))?
+        .device
+        .as_ref()?;
+    let attached = attached(context, target, own)?;
+    let users: Vec<&Sandbox> = local
+        .runtime
+        .sandboxes
+        .iter()
+        .filter(|sandbox| {
+            let mut addresses = local
+                .cache
+                .iter()
+                .filter(|result| result.sandbox == sandbox.id)
+                .flat_map(|result| &result.addresses);
+            sandbox.is_ready
+                && attached.iter().all(|one| one.sandbox.id != sandbox.id)
+                && addresses.any(|address| context.is_for_pods(&address.to_string()))
+        })
+        .collect();
+    (!users.is_empty()).then(|| {
+        Refusal::new(
+            format!(
+                "pods of another CNI reach other nodes only by the routes of {title} on {link}: {}",
+                super::names(users.into_iter())
+            ),
+            "move these pods first, or remove their CNI first",
+        )
+    })
 }
 
 /// Without an API server, only a reset shows that the CNI is not installed.

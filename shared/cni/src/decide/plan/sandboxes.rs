@@ -175,7 +175,9 @@ fn is_result_of(target: &Target<'_>, result: &CachedResult) -> bool {
 fn has_host_port(local: &Local, sandbox: &str) -> bool {
     let rules = local.tables.iter().flat_map(|table| &table.rules);
     let mut rules = rules.filter(|rule| rule.chain == HOST_PORTS);
+    let mut in_nft = local.tables.iter().flat_map(|table| table.hidden.iter().flatten());
     rules.any(|rule| rule.comments().any(|comment| comment.contains(sandbox)))
+        || in_nft.any(|rule| rule.comment.as_deref() == Some(sandbox))
 }
 
 /// Removes the sandboxes that a CNI has connected. `claims` are its own. Empty if there are none.

@@ -9,7 +9,7 @@ use crate::{
         claim::{Context, describe},
         target::Target,
     },
-    facts::{Family, Route},
+    facts::{Family, Local, Route},
 };
 
 /// How many items a reason names.
@@ -17,11 +17,57 @@ const NAMED: usize = 3;
 
 /// `own` are the claims of the CNI, and `kept` those of them that its plan leaves.
 pub fn of(context: &Context<'_>, target: &Target<'_>, own: &[&Claim], kept: &[&Claim]) -> Vec<Reason> {
-    [called(kept), without_protocol(context, target, own)]
-        .into_iter()
-        .flatten()
-        .chain(hidden(context, target, own))
-        .collect()
+    [
+        called(kept),
+        host_ports(context.local),
+        ipvs(context.local, target),
+        without_protocol(context, target, own),
+    ]
+    .into_iter()
+    .flatten()
+    .chain(hidden(context, target, own))
+    .collect()
+}
+
+/// In nftables, the rules of portmap name only their sandbox, and not its CNI.
+fn host_ports(local: &Local) -> Option<Reason> {
+    let is_gone = |id: &String| {
+        !local.runtime.version.is_empty() && local.runtime.sandboxes.iter().all(|sandbox| sandbox.id != *id)
+    };
+    let tables = local.tables.iter().filter(|table| table.id.name == "cni_hostport");
+    let deletions: Vec<String> = tables
+        .flat_map(|table| {
+            let family: &str = if table.id.family == Family::V6 { "ip6" } else { "ip" };
+            let old = table
+                .hidden
+                .iter()
+                .flatten()
+                .filter(|rule| rule.comment.as_ref().is_some_and(is_gone));
+            old.map(move |rule| {
+                command(
+                    "nft delete rule",
+                    [family, &table.id.name, &rule.chain, "handle", &rule.handle.to_string()],
+                )
+            })
+        })
+        .collect();
+    (!deletions.is_empty()).then(|| {
+        Reason::new("the table cni_hostport of nftables has host ports that belong to no pod").hint(format!(
+            "unless nerdctl or Podman uses them, as root on the node: '{}'",
+            deletions.join("; ")
+        ))
+    })
+}
+
+/// Virtual services have no owner. kube-proxy would delete those that it does not know.
+fn ipvs(local: &Local, target: &Target<'_>) -> Option<Reason> {
+    let is_left: bool = target.has("kube-router")
+        && local.modules.contains("ip_vs")
+        && local.links.iter().all(|link| link.name != "kube-ipvs0");
+    is_left.then(|| {
+        Reason::new("IPVS has virtual services, which can be those of kube-router")
+            .hint("delete those of this cluster with ipvsadm, or restart the node")
+    })
 }
 
 fn called(kept: &[&Claim]) -> Option<Reason> {

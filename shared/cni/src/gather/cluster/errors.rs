@@ -1,9 +1,10 @@
 //! Events of kubelets that cannot start or stop pods. The API server keeps them for an hour, also if their pod was deleted.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures::{StreamExt as _, stream};
-use kube::api::ListParams;
+use k8s_openapi::api::core::v1::Pod;
+use kube::{ResourceExt as _, api::ListParams};
 use serde::Deserialize;
 
 use super::reader::Reader;
@@ -51,29 +52,58 @@ pub async fn read(reader: &Reader<'_>) -> Vec<PodError> {
     existing(reader, found.collect()).await
 }
 
-/// Leaves out the errors of pods that no longer exist. If some pods cannot be read, all errors count.
+/// Leaves out the errors of pods that no longer exist, or have their sandbox by now. If some pods cannot be read, all errors count.
 ///
 /// A request for each pod is small, also in a large cluster. There are at most as many as Events.
 async fn existing(reader: &Reader<'_>, mut errors: Vec<PodError>) -> Vec<PodError> {
     let pods = errors.iter().map(|error| (error.namespace.clone(), error.pod.clone()));
     let pods: BTreeSet<(String, String)> = pods.collect();
     let requests = pods.iter().map(|(namespace, name)| uids(reader, namespace, name));
-    let found: Vec<Option<Vec<String>>> = stream::iter(requests).buffered(AT_ONCE).collect().await;
+    let found: Vec<Option<Vec<(String, bool)>>> = stream::iter(requests).buffered(AT_ONCE).collect().await;
     if let Some(uids) = found.into_iter().collect::<Option<Vec<_>>>() {
-        let uids: BTreeSet<String> = uids.into_iter().flatten().collect();
-        errors.retain(|error| uids.contains(&error.uid));
+        let uids: BTreeMap<String, bool> = uids.into_iter().flatten().collect();
+        errors.retain(|error| {
+            uids.get(&error.uid)
+                .is_some_and(|has_started| error.is_stopping || !has_started)
+        });
     }
     errors
 }
 
-/// The UIDs of the pod with this name: that of its API object, and that of a static pod. Nothing if it cannot be read.
-async fn uids(reader: &Reader<'_>, namespace: &str, name: &str) -> Option<Vec<String>> {
+/// The UIDs of the pod with this name: that of its API object, and that of a static pod. Each says whether it has started.
+/// Nothing if it cannot be read.
+async fn uids(reader: &Reader<'_>, namespace: &str, name: &str) -> Option<Vec<(String, bool)>> {
     let path = format!("/api/v1/namespaces/{namespace}/pods");
     // This needs only the permission to list pods, and the API server reads only this one.
     let named = ListParams::default().fields(&format!("metadata.name={name}"));
-    let found = reader.select_metadata("pods", &path, named).await?.into_iter();
-    let uids = found.flat_map(|mut pod| [pod.annotations.remove(STATIC), Some(pod.uid)]);
-    Some(uids.flatten().collect())
+    let own = Reader::new(reader.connection);
+    let found: Vec<Pod> = own.first("pods", &path, named).await;
+    if let Some((what, why)) = own.unread().pop_first() {
+        reader.note(&what, why);
+        return None;
+    }
+    Some(
+        found
+            .iter()
+            .flat_map(|pod| {
+                [pod.annotations().get(STATIC).cloned(), pod.uid()]
+                    .into_iter()
+                    .flatten()
+                    .map(|uid| (uid, has_started(pod)))
+            })
+            .collect(),
+    )
+}
+
+fn has_started(pod: &Pod) -> bool {
+    pod.status.as_ref().is_some_and(|status| {
+        let lacks_sandbox: bool = status
+            .conditions
+            .iter()
+            .flatten()
+            .any(|one| one.type_ == "PodReadyToStartContainers" && one.status == "False");
+        (status.pod_ip.is_some() && !lacks_sandbox) || matches!(status.phase.as_deref(), Some("Succeeded" | "Failed"))
+    })
 }
 
 /// Whether a text can be the name of a node or a pod. Users can create Events with any text, and hints and requests contain

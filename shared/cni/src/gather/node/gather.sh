@@ -11,7 +11,7 @@ show() {
 	kind=$1
 	shift
 	text=''
-	if ! command -v "$1" >/dev/null; then
+	if [ -z "${lent:-}" ] && ! command -v "$1" >/dev/null; then
 		section error "$*" "$1 is not installed"
 		return 1
 	fi
@@ -74,7 +74,12 @@ chains() {
 # rules 4 iptables ip: all rules of a family, of both back ends.
 rules() {
 	# The programs of the old back end load modules. If nobody has used it, this file is empty. Its size is always 0.
-	if read -r _ <"/proc/net/$3_tables_names"; then show "legacy$1" "$(saver "$2" legacy)"; fi
+	if read -r _ <"/proc/net/$3_tables_names"; then (
+		saver=$(saver "$2" legacy)
+		lent=$(lender "$saver")
+		limit="$limit $lent"
+		show "legacy$1" "$saver"
+	) fi
 	saver=$(saver "$2" nft)
 	show "nft$1" "$saver"
 	# Without this test, sed would read all rules.
@@ -110,6 +115,11 @@ network() {
 	rules 4 iptables ip
 	rules 6 ip6tables ip6
 	show tables nft list chains
+	chains=$text
+	for family in '' 6; do
+		case $chains in *"table ip$family cni_hostport {"*) show "hostports$family" nft -a list table "ip$family" cni_hostport ;; esac
+	done
+	if [ -e /proc/net/ip_vs ] && grep -Eq '^(TCP|UDP|SCTP|FWM) ' /proc/net/ip_vs; then section module ip_vs ''; fi
 	show sets ipset list -t
 	show qdiscs tc qdisc show
 	section filters 'tc filter show' "$(printf '%s\n' "$text" | filters)"

@@ -1,6 +1,6 @@
 //! The rules of chains that iptables cannot show, from `nft -a list table`.
 
-use crate::facts::{Backend, Family, HiddenRule, Table};
+use crate::facts::{Backend, Family, HiddenRule, Table, TableId};
 
 /// Adds them to their table, which already has the chains that iptables can show.
 pub fn add(tables: &mut [Table], family: Family, text: &str) {
@@ -28,6 +28,24 @@ pub fn add(tables: &mut [Table], family: Family, text: &str) {
         }
     }
     table.hidden = Some(rules);
+}
+
+/// The table of the portmap plugin. iptables shows nothing of it.
+pub fn host_ports(family: Family, text: &str) -> Table {
+    let id = TableId {
+        backend: Backend::Nft,
+        family,
+        name: "cni_hostport".to_owned(),
+    };
+    let mut table = Table {
+        id,
+        chains: Vec::new(),
+        rules: Vec::new(),
+        is_incompatible: false,
+        hidden: None,
+    };
+    add(std::slice::from_mut(&mut table), family, text);
+    table
 }
 
 fn rule(chain: &str, line: &str) -> Option<HiddenRule> {

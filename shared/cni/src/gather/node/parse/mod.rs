@@ -149,6 +149,7 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
         "textroutes" => local.routes.extend(ip_text::routes(family, &text, "boot")?),
         "bareroutes" => local.routes.extend(ip_text::routes(family, &text, "")?),
         "hidden" => hidden::add(&mut local.tables, family, &text),
+        "hostports" => local.tables.push(hidden::host_ports(family, &text)),
         "cgroup" => tc::add_cgroup(&mut local.filters, &section.name, &text),
         "module" => drop(local.modules.insert(section.name.clone())),
         "program" => local.programs.push(section.name.clone()),

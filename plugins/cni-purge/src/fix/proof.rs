@@ -1,0 +1,87 @@
+//! Judges repairs by traffic, and by a new pod.
+
+use std::time::{Duration, Instant};
+
+use upkeep::{Error, Result};
+
+use super::Fixer;
+use crate::{
+    access::Access,
+    doctor::Diagnosis,
+    probe::{Report, Sent},
+    render::doctor::Repaired,
+    symptoms::SYMPTOMS,
+};
+
+/// How long routes, rules and waiting pods can need after a repair.
+pub const SETTLING: Duration = Duration::from_secs(60);
+
+impl Fixer<'_> {
+    /// Fails if a path that has worked before does not come back.
+    pub(super) async fn keeps(&self, access: &Access, before: &mut Report) -> Result<()> {
+        *before = self
+            .changer
+            .permit
+            .patiently("the traffic of pods", async || {
+                let now: Report = self.doctor.probe(access, &[]).await?;
+                let has_worked = |sent: &Sent| {
+                    before
+                        .packets
+                        .iter()
+                        .filter(|old| old.path() == sent.path())
+                        .map(|old| old.works)
+                        .min()
+                        == Some(Some(true))
+                };
+                if now
+                    .packets
+                    .iter()
+                    .any(|sent| sent.works == Some(false) && has_worked(sent))
+                {
+                    return Err(now.problems().fold(
+                        Error::failed("the repair has stopped traffic that worked"),
+                        |error, (why, _)| error.caused_by(why),
+                    ));
+                }
+                Ok(now)
+            })
+            .await?;
+        Ok(())
+    }
+
+    /// Comes after all repairs, because a new pod can need several. Without a proof, they stay `applied`.
+    pub(super) async fn prove(
+        &self,
+        access: &mut Access,
+        rows: &mut [Repaired],
+    ) -> Result<(Option<Report>, Diagnosis)> {
+        let applied: Vec<&mut Repaired> = rows.iter_mut().filter(|row| row.state == "applied").collect();
+        let nodes: Vec<&str> = applied.iter().flat_map(|row| &row.nodes).map(String::as_str).collect();
+        if nodes.is_empty() {
+            return Ok((None, self.examine(access).await?));
+        }
+        let (mut wait, began) = (self.changer.permit.waiting(), Instant::now());
+        let mut pauses = async |why: &str| {
+            began.elapsed() < SETTLING && wait.pause("for new pods and their traffic", why).await.is_ok()
+        };
+        let mut report: Report = self.doctor.probe(access, &nodes).await?;
+        while let Some(lost) = report.findings.first()
+            && pauses(&lost.evidence).await
+        {
+            report = self.doctor.probe(access, &nodes).await?;
+        }
+        let mut now: Diagnosis = self.examine(access).await?;
+        while let Some(symptom) = now.findings.iter().find(|finding| SYMPTOMS.contains(&finding.id))
+            && pauses(&symptom.evidence).await
+        {
+            now = self.examine(access).await?;
+        }
+        if report.problems().next().is_none() && !report.packets.is_empty() {
+            for row in applied {
+                row.state = "fixed";
+                self.changer.ui.data(&format!("{} fixed", row.id));
+            }
+        }
+        Ok((Some(report), now))
+    }
+}

@@ -1,0 +1,110 @@
+//! Which connections the policies of a cluster allow, for a sample of its workloads.
+
+use std::{collections::BTreeMap, net::SocketAddr};
+
+use upkeep::{Error, Result};
+
+use super::{
+    Probe,
+    facts::{Answer, End, Kind, Node, Packet, Targets},
+    plan::CLOSED,
+};
+
+/// How many workloads of namespaces with policies take part, and how many others.
+const SAMPLE: [(bool, usize); 2] = [(true, 12), (false, 2)];
+
+/// Whether a connection works, by the workload that opens it and by its destination. These names outlast an eviction.
+pub type Paths = BTreeMap<String, BTreeMap<String, bool>>;
+
+impl Probe<'_> {
+    /// For the workloads of `earlier`, or for a new sample. Empty without policies.
+    pub async fn paths(&self, earlier: Option<&Paths>) -> Result<Paths> {
+        let unknown = |why: String| Error::failed("cannot test what the policies allow").caused_by(why);
+        let targets: Targets = self.targets().await?.map_err(|gap| unknown(gap.evidence))?;
+        let mut gaps = Vec::new();
+        let nodes: Vec<Node> = self.look(&targets, &mut gaps).await;
+        if let Some(gap) = gaps.pop() {
+            return Err(unknown(gap.evidence));
+        }
+        let (names, packets): (Vec<[String; 2]>, Vec<Packet<'_>>) =
+            connections(&workloads(&nodes, &targets, earlier), &targets)
+                .into_iter()
+                .unzip();
+        let mut paths = Paths::new();
+        for ([from, to], answer) in names
+            .into_iter()
+            .zip(self.answers(&Vec::from_iter(packets.iter().enumerate())).await)
+        {
+            if let Answer::Unknown(why) = answer {
+                return Err(unknown(format!("{from}: {why}")));
+            }
+            paths.entry(from).or_default().insert(to, answer != Answer::Lost);
+        }
+        Ok(paths)
+    }
+}
+
+/// One pod of each. Namespaces take turns.
+fn workloads<'a>(nodes: &'a [Node], targets: &Targets, earlier: Option<&Paths>) -> Vec<(String, End<'a>)> {
+    let pods = nodes
+        .iter()
+        .flat_map(|node| node.sandboxes.iter().map(move |one| (node, one)));
+    let named = pods.map(|end| (format!("{}/{}", end.1.pod.namespace, end.1.pod.workload), end));
+    let all: BTreeMap<String, End<'a>> = named
+        .filter(|(name, (_, one))| {
+            earlier.map_or(one.pod.is_ready && !targets.guarded.is_empty(), |paths| {
+                paths.contains_key(name)
+            })
+        })
+        .collect();
+    let (mut all, mut turns) = (Vec::from_iter(all), BTreeMap::<&str, usize>::new());
+    if earlier.is_some() {
+        return all;
+    }
+    all.sort_by_cached_key(|(_, (_, one))| {
+        *turns
+            .entry(&one.pod.namespace)
+            .and_modify(|turn| *turn += 1)
+            .or_default()
+    });
+    let is_guarded = |end: End<'_>| targets.guarded.contains("") || !targets.is_open(end.1);
+    SAMPLE
+        .iter()
+        .flat_map(|(guarded, count)| all.iter().filter(|(_, end)| is_guarded(*end) == *guarded).take(*count))
+        .cloned()
+        .collect()
+}
+
+fn connections<'a>(workloads: &[(String, End<'a>)], targets: &Targets) -> Vec<([String; 2], Packet<'a>)> {
+    let services = [
+        ("the API server", Kind::Service, &targets.service),
+        ("DNS", Kind::Dns, &targets.dns),
+    ];
+    let services = services
+        .into_iter()
+        .filter_map(|(name, kind, addresses)| Some((name, kind, *addresses.first()?)));
+    let pods = workloads.iter().map(|(name, (_, one))| {
+        (
+            name.as_str(),
+            Kind::Tcp,
+            SocketAddr::new(one.address, one.pod.port.unwrap_or(CLOSED)),
+        )
+    });
+    services
+        .chain(pods)
+        .flat_map(|(to, kind, address)| {
+            let others = workloads.iter().filter(move |(name, _)| name != to);
+            others.map(move |(name, from)| {
+                (
+                    [name.clone(), to.to_owned()],
+                    Packet {
+                        kind,
+                        from: *from,
+                        to: None,
+                        address,
+                    },
+                )
+            })
+        })
+        .collect()
+}
