@@ -179,7 +179,8 @@ impl Mover<'_> {
                 .packets
                 .iter()
                 .filter(|sent| sent.kind == Kind::NodeToPod && Some(sent.from_node.as_str()) == fresh);
-            let foreign = own.find(|sent| !self.cilium.has(sent.address));
+            let foreign =
+                own.find(|sent| matches!(sent.address, std::net::IpAddr::V4(address) if !self.cilium.has(address)));
             problems.extend(foreign.map(|sent| {
                 (
                     format!("a pod has the address {}, which is not one of Cilium", sent.address),

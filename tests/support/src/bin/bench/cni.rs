@@ -1,4 +1,4 @@
-//! Compares `kubectl cni-purge CNI --nodes-only` with a shell loop, which cleans one host after the other.
+//! Compares `kubectl cni-purge CNI --nodes-only` with a shell loop.
 
 use std::{
     fs,
@@ -16,7 +16,7 @@ use super::{
 };
 
 const HOSTS: usize = 20;
-/// The number of measurements of each tool, alternately. With many hosts, the loop runs only once: it mostly waits.
+/// The number of measurements of each tool, alternately. With many hosts, the serial loop runs only once: it mostly waits.
 const TIMES: usize = 3;
 /// The pods for which Calico has created rules on each host: 2,000 rules.
 const PODS: usize = 100;
@@ -40,7 +40,7 @@ const COUNT: &str =
 const LOOP: &str = r#"for host do ssh -F "$0" "$host" '
     iptables-save | grep -v cali | iptables-restore
     ip link delete vxlan.calico
-    ipset list -n | grep cali | xargs -n 1 ipset destroy'; done"#;
+    ipset list -n | grep cali | xargs -n 1 ipset destroy' & [ "$AT_ONCE" ] || wait; done; wait"#;
 
 /// Prints a table row for each tool, or why this machine cannot start hosts.
 pub fn cni(plugin: &Path, before: Option<&Path>, with_many_hosts: bool) {
@@ -67,8 +67,9 @@ fn many_hosts(cluster: &Cluster, plugin: &Path, before: Option<&Path>) {
     let mut bed = Bed::start(cluster, HOSTS, PODS);
     bed.limit_cpu();
     let (mut alone, mut ours, mut theirs) = (Vec::new(), Vec::new(), Vec::new());
-    for _ in 0..TIMES {
-        alone.push(bed.purge(plugin, 1));
+    let (mut one_loop, mut all_loops) = (Vec::<Measured>::new(), Vec::<Measured>::new());
+for _ in 0..TIMES {
+        alone.push(bed.purge(plugin, 1)); one_loop.push(bed.shell_loop(1, false)); all_loops.push(bed.shell_loop(HOSTS, true));
         theirs.extend(before.map(|before| bed.purge(before, HOSTS)));
         ours.push(bed.purge(plugin, HOSTS));
     }
@@ -78,12 +79,12 @@ fn many_hosts(cluster: &Cluster, plugin: &Path, before: Option<&Path>) {
         row(hosts, "2,000", title, (took, peak), Some(ratio));
     };
     let twenty = HOSTS.to_string();
-    row("1", "kubectl cni-purge", alone);
+    row("1", "kubectl cni-purge", alone); row("1", "ssh in a shell loop", median(one_loop));
     row(&twenty, "kubectl cni-purge", median(ours));
     if before.is_some() {
         row(&twenty, "the same, before", median(theirs));
     }
-    row(&twenty, "ssh in a shell loop", bed.shell_loop());
+    row(&twenty, "ssh in a shell loop, all at once", median(all_loops)); row(&twenty, "ssh in a shell loop", bed.shell_loop(HOSTS, false));
 }
 
 fn many_rules(cluster: &Cluster, plugin: &Path, before: Option<&Path>) {
@@ -92,7 +93,7 @@ fn many_rules(cluster: &Cluster, plugin: &Path, before: Option<&Path>) {
     for _ in 0..TIMES {
         theirs.extend(before.map(|before| bed.purge(before, 1)));
         ours.push(bed.purge(plugin, 1));
-        loops.push(bed.shell_loop());
+        loops.push(bed.shell_loop(1, false));
     }
     let row = |title: &str, measured: Measured| row("1, with a full core", "50,000", title, measured, None);
     row("kubectl cni-purge", median(ours));
@@ -179,11 +180,10 @@ impl<'a> Bed<'a> {
         (took, Some(peak_mib))
     }
 
-    fn shell_loop(&self) -> Measured {
+    fn shell_loop(&self, count: usize, at_once: bool) -> Measured {
         let mut command = Command::new("sh");
         command.args(["-c", LOOP]).arg(self.hosts.config());
-        command.args(self.hosts.iter().map(|host| &host.name));
-        (self.run(command, self.hosts.len()).0, None)
+        command.args(self.hosts.iter().take(count).map(|host| &host.name)).env("AT_ONCE", if at_once { "yes" } else { "" }); (self.run(command, count).0, None)
     }
 
     /// Restores what Calico has left, runs a program, and checks that the first hosts are clean.
