@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// The real plugin adds the rules of a pod that does not exist.
-const STALE_PORT: &str = r#"echo '{"cniVersion": "1.0.0", "name": "k8s-pod-network", "type": "portmap",
+pub const STALE_PORT: &str = r#"echo '{"cniVersion": "1.0.0", "name": "k8s-pod-network", "type": "portmap",
   "runtimeConfig": {"portMappings": [{"hostPort": 8081, "containerPort": 80, "protocol": "tcp"}]},
   "prevResult": {"cniVersion": "1.0.0", "ips": [{"address": "10.244.9.9/32"}]}}' |
   CNI_COMMAND=ADD CNI_CONTAINERID=0123 CNI_NETNS=/none CNI_IFNAME=eth0 CNI_PATH=/opt/cni/bin /opt/cni/bin/portmap"#;

@@ -172,3 +172,15 @@ fn doctor_knows_stock_files_and_misplaced_plugins() {
         .says("plugin bridge is not in")
         .says("containernetworking-plugins");
 }
+
+#[test]
+fn host_ports_in_nftables_are_listed_with_their_deletion() {
+    let Some(machine) = Machine::start() else { return };
+    let _runtime = machine.host().start_containerd();
+    machine.host().install("cni-portmap", "/opt/cni/bin/portmap");
+    machine.sh(&crate::fix::STALE_PORT.replace(r#""portmap","#, r#""portmap", "backend": "nftables","#));
+    machine.sh("ip link add flannel.1 type vxlan id 1 dstport 8472");
+    machine.sh(&machine.purge("flannel").expect(4).hint("nft delete rule"));
+    machine.purge("flannel").expect(0);
+    machine.sh("nft list table ip cni_hostport").says_nothing_of("8081");
+}

@@ -10,7 +10,7 @@ fn flags_that_do_not_fit_start_nothing() {
         ("list --probe", 2, "belong to doctor"),
         ("doctor --only=C30", 2, "add --probe"),
         ("doctor --fix --force", 2, "need the name of a CNI"),
-        ("flannel --replace-with=cilium", 2, "only for calico"),
+        ("weave --replace-with=cilium", 2, "flannel"),
         ("calico --replace-with=weave", 2, "cilium"),
     ] {
         run(api_server(), &[], &line.split(' ').collect::<Vec<&str>>())

@@ -30,7 +30,7 @@ use super::Script;
 pub(super) const START: &str = concat!(
     "LC_ALL=C; export LC_ALL; ",
     "r() { { test $(($1 % 65536)) = 0 || dd bs=$(($1 % 65536)) count=1 iflag=fullblock; } && ",
-    "dd bs=65536 count=$(($1 / 65536)) iflag=fullblock; } 2>/dev/null; ",
+    "{ test $1 -lt 65536 || dd bs=65536 count=$(($1 / 65536)) iflag=fullblock; }; } 2>/dev/null; ",
     "w() { (sleep \"$1\" && echo && kill 0) </dev/null 2>/dev/null & }; ",
     // When the first line has arrived, nothing reads the output of this w.
     "{ l=$(w 60 3<&- | { read -r l <&3; echo \"$l\"; }); } 3<&0; ",

@@ -23,11 +23,13 @@ limit='timeout -s KILL 60'
 $limit true 2>/dev/null || limit=''
 
 restore() {
-	program=$(saver "${tool%-*}" "${tool#*-}")
-	program=${program%-save}-restore
-	# Other programs can lock the rules. Old releases cannot wait for them.
-	lock=-w lent=$(lender "$program")
-	$limit $lent "$program" -n -w </dev/null 2>/dev/null || lock=''
+	if [ "$tool" != "${tried:-}" ]; then
+		program=$(saver "${tool%-*}" "${tool#*-}")
+		program=${program%-save}-restore
+		# Other programs can lock the rules. Old releases cannot wait for them.
+		lock=-w lent=$(lender "$program") tried=$tool
+		$limit $lent "$program" -n -w </dev/null 2>/dev/null || lock=''
+	fi
 	$limit $lent "$program" -n $lock
 }
 
@@ -213,13 +215,13 @@ if [ "$token" != - ]; then
 	settle &
 fi
 for batch in $batches; do
-	mv "$folder/undo/$batch" "$folder/ran"
+	[ ! -s "$folder/undo/$batch" ] || mv "$folder/undo/$batch" "$folder/ran"
 	run "$folder/$batch"
 	# A transaction that fails has changed nothing, unless it was killed after the time limit. Other tools can have done a
 	# part of their work.
 	case $?.$batch in
 	0.* | 137.*) ;;
-	*tables-* | *.nft) rm "$folder/ran/$batch" ;;
+	*tables-* | *.nft) rm -f "$folder/ran/$batch" ;;
 	esac
 done
 exec 3<"$folder/failed"

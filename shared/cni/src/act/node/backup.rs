@@ -55,7 +55,12 @@ pub async fn backup(
     let paths: String = paths.flat_map(|path| [path.as_str(), "\n"]).collect();
     let shown: String = local.tables.iter().filter_map(shown).collect();
     let state = host.succeed(STATE, shown.as_bytes(), limit);
-    let files = host.succeed(FILES, paths.as_bytes(), limit);
+    let files = async {
+        match paths.is_empty() {
+            true => Ok(Vec::new()),
+            false => host.succeed(FILES, paths.as_bytes(), limit).await,
+        }
+    };
     let (rest, files) = tokio::try_join!(state, files)?;
     // gzip reads several compressed texts as one.
     let state = [rules(output).unwrap_or_default(), rest].concat();

@@ -141,3 +141,26 @@ fn hidden(context: &Context<'_>, target: &Target<'_>, own: &[&Claim]) -> Vec<Rea
         })
         .collect()
 }
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+    use crate::{catalogue::Catalogue, facts::Link};
+
+    #[test]
+    fn virtual_services_count_for_kube_router_without_kube_proxy() {
+        let (catalogue, mut local) = (Catalogue::built_in().unwrap(), Local::default());
+        let listed = |local: &Local| {
+            ["kube-router", "calico"].map(|cni| ipvs(local, &Target::new(&catalogue, cni).unwrap()).is_some())
+        };
+        assert_eq!(listed(&local), [false, false]);
+        local.modules.insert("ip_vs".to_owned());
+        assert_eq!(listed(&local), [true, false]);
+        local.links.push(Link {
+            name: "kube-ipvs0".to_owned(),
+            ..Link::default()
+        });
+        assert_eq!(listed(&local), [false, false]);
+    }
+}

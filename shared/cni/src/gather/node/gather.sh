@@ -17,7 +17,7 @@ show() {
 	fi
 	text=$($limit "$@" </dev/null)
 	code=$?
-	if [ "$kind" = sandboxes ]; then text=$(printf '%s\n' "$text" | shorten); fi
+	[ "$kind" != sandboxes ] || case $text in *'"id"'*) text=$(printf '%s\n' "$text" | shorten) ;; esac
 	section "$kind" "$*" "$text"
 	case $code in
 	0) return ;;
@@ -122,7 +122,8 @@ network() {
 	if [ -e /proc/net/ip_vs ] && grep -Eq '^(TCP|UDP|SCTP|FWM) ' /proc/net/ip_vs; then section module ip_vs ''; fi
 	show sets ipset list -t
 	show qdiscs tc qdisc show
-	section filters 'tc filter show' "$(printf '%s\n' "$text" | filters)"
+	case $text in *clsact* | *ingress*) text=$(printf '%s\n' "$text" | filters) ;; *) text='' ;; esac
+	section filters 'tc filter show' "$text"
 	if command -v bpftool >/dev/null; then cgroup_programs; fi
 	# A kernel without modules has everything built in.
 	for module in ip_set nf_tables; do
@@ -187,7 +188,10 @@ runtime() {
 		info=$($limit crictl info </dev/null | hide)
 		section info 'crictl info' "$info"
 		show sandboxes crictl pods -o json
-		section namespaces 'crictl inspectp' "$(printf '%s\n' "$text" | ids | xargs -r $limit crictl inspectp -q | shorten)"
+		case $text in *'"id"'*)
+			section namespaces 'crictl inspectp' "$(printf '%s\n' "$text" | ids | xargs -r $limit crictl inspectp -q | shorten)"
+			;;
+		esac
 		case $version,$text in *'RuntimeVersion:  1.'*NOTREADY* | *'RuntimeVersion:  v1.'*NOTREADY*)
 			text=$($limit crictl ps -a -o json </dev/null) &&
 				section containers '' "$(printf '%s\n' "$text" | shorten | sed -n 's/^ *"podSandboxId": *"\(.*\)",*$/\1/p')"

@@ -68,8 +68,10 @@ fn many_hosts(cluster: &Cluster, plugin: &Path, before: Option<&Path>) {
     bed.limit_cpu();
     let (mut alone, mut ours, mut theirs) = (Vec::new(), Vec::new(), Vec::new());
     let (mut one_loop, mut all_loops) = (Vec::<Measured>::new(), Vec::<Measured>::new());
-for _ in 0..TIMES {
-        alone.push(bed.purge(plugin, 1)); one_loop.push(bed.shell_loop(1, false)); all_loops.push(bed.shell_loop(HOSTS, true));
+    for _ in 0..TIMES {
+        alone.push(bed.purge(plugin, 1));
+        one_loop.push(bed.shell_loop(1, false));
+        all_loops.push(bed.shell_loop(HOSTS, true));
         theirs.extend(before.map(|before| bed.purge(before, HOSTS)));
         ours.push(bed.purge(plugin, HOSTS));
     }
@@ -79,12 +81,14 @@ for _ in 0..TIMES {
         row(hosts, "2,000", title, (took, peak), Some(ratio));
     };
     let twenty = HOSTS.to_string();
-    row("1", "kubectl cni-purge", alone); row("1", "ssh in a shell loop", median(one_loop));
+    row("1", "kubectl cni-purge", alone);
+    row("1", "ssh in a shell loop", median(one_loop));
     row(&twenty, "kubectl cni-purge", median(ours));
     if before.is_some() {
         row(&twenty, "the same, before", median(theirs));
     }
-    row(&twenty, "ssh in a shell loop, all at once", median(all_loops)); row(&twenty, "ssh in a shell loop", bed.shell_loop(HOSTS, false));
+    row(&twenty, "ssh in a shell loop, all at once", median(all_loops));
+    row(&twenty, "ssh in a shell loop", bed.shell_loop(HOSTS, false));
 }
 
 fn many_rules(cluster: &Cluster, plugin: &Path, before: Option<&Path>) {
@@ -183,7 +187,10 @@ impl<'a> Bed<'a> {
     fn shell_loop(&self, count: usize, at_once: bool) -> Measured {
         let mut command = Command::new("sh");
         command.args(["-c", LOOP]).arg(self.hosts.config());
-        command.args(self.hosts.iter().take(count).map(|host| &host.name)).env("AT_ONCE", if at_once { "yes" } else { "" }); (self.run(command, count).0, None)
+        command
+            .args(self.hosts.iter().take(count).map(|host| &host.name))
+            .env("AT_ONCE", if at_once { "yes" } else { "" });
+        (self.run(command, count).0, None)
     }
 
     /// Restores what Calico has left, runs a program, and checks that the first hosts are clean.
