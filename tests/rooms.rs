@@ -35,11 +35,11 @@ const FINALIZE: &[&[&str]] = &[
 ];
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
 const CNI_PURGE: &[&[&str]] = &[
-    &["checks"],
+    &["checks", "traffic"],
     &["cli"],
     &["access", "act"],
     &["change"],
-    &["probe"],
+    &["probe", "symptoms"],
     &["render"],
     &["purge", "doctor"],
     &["fix", "replace"],

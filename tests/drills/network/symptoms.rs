@@ -105,7 +105,7 @@ pub fn full_pool(site: &Site) {
     site.admin(if site.is_old {
         "kubectl delete pods -l new"
     } else {
-        "kubectl delete pods -l new; kubectl delete ippool/small"
+        "kubectl delete pods -l new; kubectl delete ippool/small; kubectl get blockaffinities,ipamblocks -o name | grep 10-89- | xargs -r kubectl delete"
     });
 }
 
