@@ -9,7 +9,7 @@ PACKAGES := $(addprefix -p kubectl-,$(PLUGINS))
 PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 
 # With the real commit in `--version`, each commit would compile all plugins again. `make dist` checks the real one.
-demo demo-finalize demo-etcd demo-nodes test test-ignored drill test-kernels timed unit lint fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
+demo demo-finalize demo-etcd demo-nodes test test-ignored drill test-kernels timed unit lint platforms fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
 export PROPTEST_RNG_SEED ?= 1
 export CARGO
 
@@ -26,7 +26,7 @@ beside = CARGO_TERM_PROGRESS_WHEN=never bash -o pipefail -c 'tests/testbed/build
 program = $(CARGO) build --locked --workspace --bin
 
 .DEFAULT_GOAL := help
-.PHONY: help cargo demo demo-finalize demo-etcd demo-nodes timed test test-all test-ignored drill test-kernels unit build lint bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help cargo demo demo-finalize demo-etcd demo-nodes timed test test-all test-ignored drill test-kernels unit build lint platforms bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -85,6 +85,15 @@ lint: ## Check the format, lints and code documentation
 	tests/shellcheck.sh
 	$(CARGO) clippy --locked --workspace --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings -A rustdoc::private-intra-doc-links" $(CARGO) doc --locked --workspace --no-deps --document-private-items
+
+# Nothing is linked, so the C code of ring needs no compiler.
+TARGETS ?= aarch64-apple-darwin x86_64-apple-darwin x86_64-pc-windows-gnu
+platforms: cargo ## Type-check the plugins and their unit tests for macOS and Windows
+	rustup target add $(TARGETS)
+	for profile in dev test; do \
+		TARGET_CC=true TARGET_AR=true $(CARGO) check --locked --profile $$profile --lib --bins \
+			$(PACKAGES) -p upkeep -p upkeep-cni -p upkeep-etcd $(addprefix --target ,$(TARGETS)) || exit; \
+	done
 
 # Chosen scenarios, and another version beside the current one: make bench BENCH="110 nodes" BEFORE=FOLDER TIMES=20
 bench: testbed build ## Compare the speed with kubectl drain, kubectl get and etcdctl

@@ -58,6 +58,27 @@ jobs:
       - run: make drill CLUSTER=new
       - run: make demo
 
+  laptops:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, macos-15-intel, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: bash
+    env:
+      PACKAGES: -p upkeep -p upkeep-cni -p upkeep-etcd -p kubectl-evacuate -p kubectl-finalize -p kubectl-cni-purge -p kubectl-etcd-status
+      PROPTEST_RNG_SEED: "1"
+    steps:
+      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
+      - run: cargo build --locked $PACKAGES
+      - run: cargo test --locked --no-fail-fast --lib --bins $PACKAGES
+
   dist:
     runs-on: ubuntu-24.04
     timeout-minutes: 40

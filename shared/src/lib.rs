@@ -46,6 +46,9 @@ const LAST_WORDS: Duration = Duration::from_secs(2);
 /// If the reader of stdout ends (`| head`), nothing more is printed and the code is 0, as in other Unix programs.
 /// Threads that still wait for DNS or for user input do not delay the exit.
 pub fn run(ui: &ui::Ui, work: impl Future<Output = Result<Exit>>) -> ExitCode {
+    // Each request and each pipe of ssh is an open file. This stops at the hard limit.
+    #[cfg(unix)]
+    let _ = rlimit::increase_nofile_limit(10_240);
     let runtime = match tokio::runtime::Builder::new_current_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => {

@@ -71,13 +71,14 @@ impl Signals {
     }
 }
 
-/// Whether this process was started with SIGHUP ignored, as with nohup. Only known on Linux.
+/// Whether this process was started with SIGHUP ignored, as with nohup. A child inherits that, and survives the signal.
 #[cfg(unix)]
 fn hangup_is_ignored() -> bool {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
-    // Signal n is bit n - 1; SIGHUP is 1.
-    ignored.is_some_and(|mask| u64::from_str_radix(mask.trim(), 16).is_ok_and(|mask| mask & 1 == 1))
+    let mut shell = std::process::Command::new("/bin/sh");
+    shell
+        .args(["-c", "kill -HUP $$"])
+        .status()
+        .is_ok_and(|status| status.success())
 }
 
 impl Default for Signals {

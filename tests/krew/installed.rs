@@ -35,7 +35,7 @@ fn installed_from_manifest_and_archive() {
         let ran = place.install(&manifest, &archives.archive(plugin, &host())).expect(0);
         ran.says(&format!("Installed plugin: {name}"));
         if !plugin.krew.caveats.is_empty() {
-            ran.says("Caveats").says("kubectl_complete-");
+            ran.says("Caveats").says("\"ssh\"");
         }
         place
             .kubectl(&[name, "--help"])

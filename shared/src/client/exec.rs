@@ -43,7 +43,8 @@ pub(super) async fn run(exec: &ExecConfig, cluster: &Cluster, may_ask: bool) -> 
         return Err(Error::failed("exec plugin: command must be specified"));
     }
     let interactive = interactive(exec, may_ask)?;
-    let mut command = tokio::process::Command::new(name);
+    // Windows itself finds `NAME.exe`, but not `NAME.cmd`.
+    let mut command = tokio::process::Command::new(which::which(name).unwrap_or_else(|_| name.into()));
     command.args(exec.args.iter().flatten());
     for pair in exec.env.iter().flatten() {
         if let (Some(name), Some(value)) = (pair.get("name"), pair.get("value")) {

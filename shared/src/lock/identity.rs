@@ -23,8 +23,7 @@ pub struct Identity {
 }
 
 impl Identity {
-    /// This process, with a new run ID. On systems other than Linux, `process` and `machine` are empty, and only the
-    /// heartbeat counts.
+    /// This process, with a new run ID. If `process` and `machine` are unknown, only the heartbeat counts.
     pub fn current() -> Self {
         let pid = std::process::id();
         let (run, machine) = (format!("{:016x}", crate::random()), machine());
@@ -72,6 +71,35 @@ pub fn is_run_id(text: &str) -> bool {
     (1..=64).contains(&text.len()) && text.bytes().all(plain) && !text.starts_with('-')
 }
 
+/// Copies of a Windows image share the ID.
+#[cfg(any(target_os = "macos", windows))]
+fn machine() -> Option<String> {
+    Some(format!(
+        "{}/{:?}",
+        machine_uid::get().ok()?,
+        std::env::var_os("COMPUTERNAME")
+    ))
+}
+
+/// Empty for each process that exists, because these systems hide the start of those of other users. So the lock of a reused
+/// pid lasts until its heartbeat expires.
+#[cfg(any(target_os = "macos", windows))]
+fn start_time(pid: u32) -> Option<String> {
+    #[cfg(unix)]
+    let exists: bool = {
+        use rustix::process::{Pid, test_kill_process};
+        test_kill_process(Pid::from_raw(pid.try_into().ok()?)?) != Err(rustix::io::Errno::SRCH)
+    };
+    #[cfg(windows)]
+    let exists: bool = {
+        use sysinfo::{Pid, ProcessRefreshKind, RefreshKind, System};
+        let system = System::new_with_specifics(RefreshKind::nothing().with_processes(ProcessRefreshKind::nothing()));
+        system.processes().is_empty() || system.process(Pid::from_u32(pid)).is_some()
+    };
+    exists.then(String::new)
+}
+
+#[cfg(not(any(target_os = "macos", windows)))]
 fn machine() -> Option<String> {
     let boot = read("/proc/sys/kernel/random/boot_id")?;
     let namespace = std::fs::read_link("/proc/self/ns/pid").ok()?;
@@ -80,6 +108,7 @@ fn machine() -> Option<String> {
 
 /// The 22nd field of `/proc/PID/stat`. The second is the name of the program in brackets and can contain any
 /// characters, also brackets.
+#[cfg(not(any(target_os = "macos", windows)))]
 fn start_time(pid: u32) -> Option<String> {
     let stat = read(&format!("/proc/{pid}/stat"))?;
     let (_, after_name) = stat.rsplit_once(')')?;
@@ -91,6 +120,7 @@ fn start_time(pid: u32) -> Option<String> {
     fields.nth(18).map(str::to_owned)
 }
 
+#[cfg(not(any(target_os = "macos", windows)))]
 fn read(path: &str) -> Option<String> {
     std::fs::read_to_string(path)
         .ok()
@@ -98,7 +128,7 @@ fn read(path: &str) -> Option<String> {
         .filter(|text| !text.is_empty())
 }
 
-#[cfg(all(test, target_os = "linux"))]
+#[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
@@ -127,6 +157,9 @@ mod tests {
         assert!(!other.is_gone_here() && !old.is_gone_here());
         child.kill().unwrap();
         // A zombie still has its entry in /proc.
+        if !cfg!(target_os = "linux") {
+            child.wait().unwrap();
+        }
         while start_time(other.pid).is_some() {
             std::thread::yield_now();
         }
@@ -158,6 +191,7 @@ mod tests {
     }
 
     /// The published values identify no person or machine, and differ between two runs on the same machine.
+    #[cfg(target_os = "linux")]
     #[test]
     fn r53_only_fingerprints_are_published() {
         let (one, two) = (Identity::current(), Identity::current());

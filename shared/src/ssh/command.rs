@@ -89,9 +89,12 @@ impl Host {
 
         // Ctrl-C must reach only this program, which can then end or undo its work. To ask the user, ssh has to stay in
         // the group that owns the terminal.
-        #[cfg(unix)]
         if purpose != Purpose::Ask {
+            #[cfg(unix)]
             command.process_group(0);
+            // CREATE_NEW_PROCESS_GROUP
+            #[cfg(windows)]
+            command.creation_flags(0x200);
         }
         command
     }

@@ -88,6 +88,11 @@ impl Host {
             let ui = asking.lock().await;
             ui.paragraph(&error.to_string());
             ui.printed().await;
+            if self.shared.sockets.is_none() {
+                return self
+                    .attempt(script, stdin, limit.saturating_add(ASKING), Purpose::Ask)
+                    .await;
+            }
             // Opens the connection that all later commands share.
             self.attempt(Script::new(":"), b"", ASKING, Purpose::Ask).await?;
             return self.attempt(script, stdin, limit, Purpose::Script).await;

@@ -17,7 +17,7 @@ mod refused;
 mod shown;
 mod signatures;
 mod system;
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests;
 mod verifier;
 

@@ -19,9 +19,10 @@ impl Ui {
         answer.ok()
     }
 
-    /// Nothing on this platform.
-    #[cfg(not(unix))]
-    pub fn ask_secret(&self, _: &str) -> Option<String> {
-        None
+    /// Nothing without a console.
+    #[cfg(windows)]
+    pub fn ask_secret(&self, question: &str) -> Option<String> {
+        self.flush();
+        rpassword::prompt_password(format!("{question} ")).ok()
     }
 }

@@ -167,7 +167,7 @@ pub fn authorities(context: &Context<'_>, findings: &mut Vec<Finding>) {
     findings.push(Finding::new("C5", Level::Warn, evidence).hint(hint));
 }
 
-#[cfg(test)]
+#[cfg(all(test, unix))]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use std::net::IpAddr;

@@ -1,5 +1,6 @@
 #![allow(clippy::unwrap_used)]
 
+#[cfg(target_os = "linux")]
 mod real;
 
 use std::collections::BTreeMap;

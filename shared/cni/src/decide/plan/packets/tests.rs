@@ -285,6 +285,7 @@ fn iptables_reads_it() {
         let program = format!("iptables-{backend}-save");
         let can_run = Command::new("unshare").args(["--net", &program]).output();
         if !can_run.is_ok_and(|output| output.status.success()) {
+            #[cfg(unix)]
             testsupport::skipped(&format!("it needs root and {program}"));
             continue;
         }

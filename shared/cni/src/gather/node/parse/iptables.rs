@@ -82,7 +82,7 @@ fn rule(words: &mut Words<'_>) -> Option<Rule> {
     })
 }
 
-#[cfg(test)]
+#[cfg(all(test, target_os = "linux"))]
 mod real;
 #[cfg(test)]
 mod tests;
