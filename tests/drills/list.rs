@@ -1,6 +1,6 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, locks, network, nodes, objects, site::Site};
+use crate::{etcd, guard, locks, network, nodes, objects, site::Site, upgrade};
 
 /// The two arguments of `bed.sh run`.
 pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
@@ -48,6 +48,8 @@ pub static DRILLS: &[Drill] = &[
     drill("lost-unit", "old-single", nodes::history::lost_by_a_boot),
     drill("reboot-api", "single", nodes::reboot::only_control_plane),
     drill("on-the-node", ALL, etcd::local::as_root),
+    drill("upgrade-nodes", "new-single", upgrade::reboot_and_reset).needs("previous"),
+    drill("upgrade-restore", "new-single", upgrade::restore).needs("previous"),
     drill("docker-runtimes", "old-single", nodes::docker::two_runtimes),
     drill("docker-half-reset", "old-single", nodes::docker::half_reset),
     drill("locks", "three", locks::control_plane),
@@ -85,6 +87,7 @@ pub static DRILLS: &[Drill] = &[
     drill("dual-stack", "bare", network::symptoms::dual_stack),
     drill("from-flannel", "bare", network::cilium::from_flannel).needs("cilium old"),
     drill("move-back", "new-single", network::cilium::back).needs("cilium"),
+    drill("upgrade-move", "new-single", upgrade::move_to_cilium).needs("cilium previous"),
     drill("to-cilium-cut", "bare", network::cilium::interrupted).needs("cilium"),
     drill("remove-cilium", "bare", network::cilium::removal).needs("cilium"),
 ];

@@ -14,6 +14,7 @@ mod nodes;
 mod objects;
 mod results;
 mod site;
+mod upgrade;
 
 use std::{
     collections::BTreeSet,

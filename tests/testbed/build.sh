@@ -15,6 +15,7 @@
 #   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
 #   new, old                     the hosts of the kubeadm clusters; old needs micromamba or conda
 #   cilium, velero               what only a few drills need
+#   previous                     version 0.3.0 of the plugins, from the history of this repository
 #   lint                         installs shellcheck
 #   gate                         the releases of etcd before and after each change of its rules
 set -euo pipefail
@@ -336,6 +337,7 @@ for part in "${@:-test}"; do
 		chosen+=" $ciliums"
 		;;
 	lint) command -v shellcheck >/dev/null || install shellcheck || true && exit ;;
+	previous) "$here/previous.sh" "$bin/previous" ;;
 	velero) chosen+=" velero velero-aws gofakes3" ;;
 	test)
 		prepare_hosts

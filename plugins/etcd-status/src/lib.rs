@@ -21,6 +21,8 @@ use std::process::ExitCode;
 
 use clap::CommandFactory as _;
 
+#[doc(hidden)]
+pub use self::gather::machines::parse_machine;
 pub use self::{
     access::Access,
     act::{

@@ -36,6 +36,8 @@ use clap::CommandFactory as _;
 pub use upkeep::args::DryRun;
 use upkeep::{Exit, Result, client::Connection, lock::Identity, ui::Ui};
 
+#[doc(hidden)]
+pub use self::host::parse_machine;
 pub use self::{
     drive::{Then, lease::lease},
     engine::states::NodeState,

@@ -8,7 +8,7 @@ use crate::site::Site;
 
 /// Turns the stock manifest into one without BGP.
 const VXLAN: &str = r#"/- -bird-/d; s/"bird"/vxlan/; /IPV4POOL_VXLAN/{n;s/Never/Always/}"#;
-const REPLACE: &str = "calico --replace-with=cilium --yes";
+pub const REPLACE: &str = "calico --replace-with=cilium --yes";
 const POLICIES: &str = "apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: only-clients}
@@ -105,7 +105,7 @@ pub fn prepare(site: &Site) {
     install(site);
 }
 
-fn assert_moved(site: &Site) {
+pub fn assert_moved(site: &Site) {
     for node in &site.nodes {
         let state = state(site, node);
         assert_eq!(

@@ -16,7 +16,7 @@ fn boots(site: &Site, node: &str) -> usize {
 
 /// Asserts that exactly these nodes boot once.
 #[track_caller]
-fn rebooting(site: &Site, nodes: &str, work: impl FnOnce()) {
+pub fn rebooting(site: &Site, nodes: &str, work: impl FnOnce()) {
     let wanted: Vec<usize> = site
         .nodes
         .iter()

@@ -36,7 +36,7 @@ pub fn assert_reset(site: &Site, node: &str) {
 }
 
 /// Asserts that the work returns the node with its label, taint, flags and runtime.
-fn restoring(site: &Site, work: impl FnOnce()) {
+pub fn restoring(site: &Site, work: impl FnOnce()) {
     site.admin("kubectl label node/w1 node-role.kubernetes.io/db=; kubectl taint node w1 db=only:PreferNoSchedule");
     let settings: &str = "grep -oE -e '--[^ \"]+' /var/lib/kubelet/kubeadm-flags.env | sort";
     let before: String = site.sh("w1", settings);

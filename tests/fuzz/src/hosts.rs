@@ -36,9 +36,8 @@ pub fn framing(input: &[u8]) -> bool {
     write_rules(input, std::io::sink()).is_ok() & local(input).unread.is_empty()
 }
 
-/// The outputs of programs, each after a line `~KIND NAME`: a fuzzer cannot keep lengths right. The facts also go through the
-/// checks and the plans, which parse rules and addresses further.
-pub fn outputs(input: &[u8]) -> bool {
+/// The outputs of programs, each after a line `~KIND NAME`: a fuzzer cannot keep lengths right.
+pub fn framed(input: &[u8]) -> Vec<u8> {
     let mut output = frame("user", "", b"0");
     for part in input.split(|byte| *byte == b'~') {
         let mut lines = part.trim_ascii_end().splitn(2, |byte| *byte == b'\n');
@@ -47,7 +46,12 @@ pub fn outputs(input: &[u8]) -> bool {
         output.extend(frame(kind, name, lines.next().unwrap_or_default()));
     }
     output.extend(frame("end", "", b""));
-    let (local, cluster) = (local(&output), &Cluster::default());
+    output
+}
+
+/// The facts also go through the checks and the plans, which parse rules and addresses further.
+pub fn outputs(input: &[u8]) -> bool {
+    let (local, cluster) = (local(&framed(input)), &Cluster::default());
     let is_valid = local.unread.is_empty();
     CATALOGUE.with(|catalogue| {
         for cni in ["calico", "cilium", "flannel"] {

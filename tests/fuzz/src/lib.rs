@@ -2,6 +2,16 @@
 #![allow(clippy::unwrap_used)]
 
 mod hosts;
+// cni-purge has no library.
+#[allow(dead_code)]
+#[path = "../../../plugins/cni-purge/src/probe"]
+mod probe {
+    pub mod facts;
+    pub mod parse;
+}
+mod checks {
+    pub const PROBED: [&str; 3] = [""; 3];
+}
 
 use std::time::Duration;
 
@@ -20,11 +30,20 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
     match name {
         "sections" => hosts::framing,
         "ip" | "iptables" | "nft" | "runtime" => hosts::outputs,
+        "machine" => |input: &[u8]| evacuate::parse_machine(&hosts::framed(input)),
+        "control-plane" => |input: &[u8]| etcd_status::parse_machine(&hosts::framed(input)),
+        "probe" => probed,
         "metrics" => metrics,
         "certificates" => certificates,
         "plans" => plans,
         _ => panic!("unknown parser {name:?}"),
     }
+}
+
+fn probed(input: &[u8]) -> bool {
+    let output: Vec<u8> = hosts::framed(input);
+    let node = probe::parse::node("w1", &output, &probe::facts::Targets::default());
+    !probe::parse::filters(&output).drops.is_empty() && !node.stack.routes.is_empty()
 }
 
 fn metrics(input: &[u8]) -> bool {

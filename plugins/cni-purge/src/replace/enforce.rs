@@ -68,6 +68,11 @@ impl Mover<'_> {
         }
         self.restart_labeled(false).await?;
         let config: Object = changer.get(&cilium.node_config().path, NAME).await?;
+        if !config.meta().annotations.contains_key(BEFORE) {
+            changer.ui.warning(
+                "cannot compare connections, because the move began without a record of them: check your policies",
+            );
+        }
         let (flags, has_losses) = (&changer.cli.removal, Cell::new(false));
         if !flags.ignores("Paths")
             && let Err(error) = changer

@@ -175,3 +175,15 @@ impl Work<'_> {
         }
     }
 }
+
+/// For the fuzzer: whether the output of a node has a machine ID, and two manifests that differ.
+#[doc(hidden)]
+pub fn parse_machine(output: &[u8]) -> bool {
+    let pods: Vec<facts::Manifests> = machine::parse::manifests(output)
+        .into_values()
+        .map(|pod| [("etcd".to_owned(), pod.clone()), ("kube-apiserver".to_owned(), pod)].into())
+        .collect();
+    let differ: bool =
+        matches!(&pods[..], [own, other, ..] if !decide::manifests::carried(own, other, other).is_empty());
+    !machine::parse::machine(output).id.is_empty() && differ
+}

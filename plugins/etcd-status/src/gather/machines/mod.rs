@@ -193,6 +193,15 @@ fn advertised(pod: &Pod) -> Endpoint {
     })
 }
 
+/// For the fuzzer: whether the output of a node is complete, and shows a member.
+#[doc(hidden)]
+pub fn parse_machine(output: &[u8]) -> bool {
+    let raw = Raw::new(output);
+    let local: Local = raw.local("cp1", "10.0.0.1", (0, 1));
+    drop((raw.missing(&local), raw.handshakes(&local)));
+    raw.is_complete() && local.pod.is_some()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,7 +1,7 @@
 //! Reads and changes the machine of a node by SSH.
 
 mod images;
-mod parse;
+pub mod parse;
 
 use std::time::Duration;
 
@@ -59,16 +59,7 @@ pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Op
 
 /// The manifests that a function of `read.sh` prints. Invalid ones are left out.
 pub async fn manifests(host: &Host, words: &[&str], data: &[u8]) -> Result<Manifests, HostError> {
-    let output: Vec<u8> = host.call(READ, words, data, READING).await?;
-    let pods = sections(&output).into_iter().filter_map(|section| {
-        Some((
-            section.name,
-            serde_yaml::from_str::<Value>(&String::from_utf8_lossy(section.content)).ok()?,
-        ))
-    });
-    Ok(pods
-        .filter(|(_, pod)| pod["spec"]["containers"][0]["command"].is_array())
-        .collect())
+    Ok(parse::manifests(&host.call(READ, words, data, READING).await?))
 }
 
 pub async fn images(host: &Host) -> upkeep::Result<Images> {

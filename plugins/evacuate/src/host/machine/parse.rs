@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
 use upkeep::ssh::sections;
 
-use crate::host::facts::{Machine, Mount, Stage};
+use crate::host::facts::{Machine, Manifests, Mount, Stage};
 
 /// The content of a section. Empty if it is missing.
 pub fn text(output: &[u8], kind: &str) -> String {
@@ -68,6 +69,17 @@ pub fn machine(output: &[u8]) -> Machine {
             _ => Stage::Changed,
         },
     }
+}
+
+pub fn manifests(output: &[u8]) -> Manifests {
+    let pods = sections(output).into_iter().filter_map(|section| {
+        Some((
+            section.name,
+            serde_yaml::from_str::<Value>(&String::from_utf8_lossy(section.content)).ok()?,
+        ))
+    });
+    pods.filter(|(_, pod)| pod["spec"]["containers"][0]["command"].is_array())
+        .collect()
 }
 
 fn mount(line: &str) -> Option<Mount> {
