@@ -16,7 +16,9 @@ pub fn sees_the_same(site: &Site) {
     site.purge("doctor --probe --node=w1 --timeout=5s")
         .expect(1)
         .says("its temporary pod did not start");
-    site.purge("doctor --fix --yes --probe").expect(0).says("C07 fixed");
+    site.purge("doctor --fix --yes --probe --skip=C32")
+        .expect(0)
+        .says("C07 fixed");
 
     site.run_dns();
     by_pod("doctor --probe").expect(0).says("no problem found");

@@ -91,7 +91,7 @@ impl Mover<'_> {
                     ignoring(&flags.ignore_preflight_errors, "Paths")
                 ))
                 .hint(format!(
-                    "{} is still installed; docs/cni-migration.md shows the way back",
+                    "{} is still installed; the manual shows the way back",
                     self.facts.source.title
                 )));
         }

@@ -5,11 +5,10 @@ pub mod parse;
 
 use std::time::Duration;
 
-use serde_json::Value;
 use upkeep::{
     Error,
     maintenance::Permit,
-    ssh::{Host, HostError, Script, sections},
+    ssh::{Host, HostError, Script},
 };
 
 use super::facts::{Images, Machine, Manifests};
