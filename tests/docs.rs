@@ -13,6 +13,8 @@ mod incidents;
 mod languages;
 #[path = "docs/links.rs"]
 mod links;
+#[path = "docs/pasted.rs"]
+mod pasted;
 #[path = "docs/picture.rs"]
 mod picture;
 #[path = "docs/scenes.rs"]

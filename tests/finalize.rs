@@ -1,5 +1,4 @@
-//! `kubectl finalize` as a user runs it, against a real control plane. Names begin with the row of the conformance list
-//! (`docs/conformance/finalize.md`).
+//! `kubectl finalize` as a user runs it, against a real control plane. Names begin with the row of the conformance list.
 #![allow(clippy::unwrap_used, clippy::expect_used, missing_docs)]
 
 #[path = "finalize/digest.rs"]

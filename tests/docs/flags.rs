@@ -1,4 +1,4 @@
-//! The command lines of the four programs, compared with each other and with `docs/flags.md`.
+//! The command lines of the four programs, compared with each other and with `docs/reference/common.md`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -11,7 +11,7 @@ use testsupport::Ran;
 
 use crate::read;
 
-const PLUGINS: [&str; 4] = ["cni-purge", "etcd-status", "evacuate", "finalize"];
+pub const PLUGINS: [&str; 4] = ["cni-purge", "etcd-status", "evacuate", "finalize"];
 const CLUSTER: &str = "Cluster options";
 /// The sections whose flags have the same text everywhere.
 const IDENTICAL: [&str; 2] = ["SSH options", CLUSTER];
@@ -27,8 +27,11 @@ struct Flag {
 }
 
 /// Runs `kubectl PLUGIN ...` without a cluster and without `ssh`.
-fn offline(line: &str) -> Ran {
-    let words: Vec<&str> = line.split_whitespace().take_while(|word| *word != "#").collect();
+pub fn offline(line: &str) -> Ran {
+    run(&Vec::from_iter(line.split(' ')))
+}
+
+pub fn run(words: &[&str]) -> Ran {
     let (here, home) = (std::env::current_exe().unwrap(), tempfile::tempdir().unwrap());
     let program = format!("kubectl-{}", words[1].replace('-', "_"));
     let mut command = Command::new(here.ancestors().nth(2).unwrap().join(program));
@@ -39,13 +42,6 @@ fn offline(line: &str) -> Ran {
         .current_dir(&home);
     command.args(&words[2..]).arg("--kubeconfig=missing");
     Ran::to_the_end(command, Duration::from_secs(60))
-}
-
-/// The command gets past all checks of its usage.
-#[track_caller]
-pub fn assert_valid(line: &str) {
-    let ran = offline(line);
-    assert!(matches!(ran.code, Some(0 | 1)), "{line}\n{}", ran.text());
 }
 
 fn flags(plugin: &str) -> Vec<Flag> {
@@ -117,7 +113,7 @@ fn a_flag_is_the_same_in_each_plugin() {
             rows.push(format!("| `{name}` | {plugins}"));
         }
     }
-    let page = read("docs/flags.md");
+    let page = read("docs/reference/common.md");
     let documented = page
         .lines()
         .filter(|line| line.starts_with("| `"))
@@ -125,7 +121,7 @@ fn a_flag_is_the_same_in_each_plugin() {
     assert_eq!(
         documented.collect::<Vec<&str>>(),
         rows,
-        "docs/flags.md gives each shared flag its one meaning"
+        "docs/reference/common.md gives each shared flag its one meaning"
     );
 }
 
@@ -159,6 +155,5 @@ fn the_short_help_fits_a_screen_and_names_only_what_exists() {
         }
         let examples: Vec<&str> = summary.lines().filter(|line| line.starts_with("  kubectl ")).collect();
         assert!(examples.len() >= 5, "{summary}");
-        examples.into_iter().for_each(assert_valid);
     }
 }

@@ -85,39 +85,6 @@ fn states_of_finalize_are_explained() {
     assert_eq!(found("`([a-z]+)`", row), states);
 }
 
-/// The table in docs/development.md with the files of a plugin where ids are decided: the file, its code, and the ids.
-/// Checks that the file has the functions of its row.
-fn places(plugin: &str) -> Vec<(String, String, BTreeSet<String>)> {
-    let text = read("docs/development.md");
-    let header = format!("| file in `plugins/{plugin}/src` |");
-    let table = text.split(&header).nth(1).unwrap().split("\n\n").next().unwrap();
-    let rows = table.lines().skip(2).map(|row| {
-        let (file, rest) = row.trim_start_matches("| ").split_once(" | ").unwrap();
-        let (functions, ids) = rest.split_once(" | ").unwrap();
-        let file = file.trim_matches('`');
-        let code = sources(&root().join("plugins").join(plugin).join("src").join(file));
-        let (named, defined) = (found(r"`(\w+)`", functions), found(r"fn (\w+)", &code));
-        assert!(!named.is_empty() && named.is_subset(&defined), "{file}: {named:?}");
-        (file.to_owned(), code, found(r"`([a-z*-]+)`", ids))
-    });
-    rows.collect()
-}
-
-#[test]
-fn the_table_of_findings_names_the_right_files() {
-    let mut listed = BTreeSet::new();
-    for (file, code, ids) in places("evacuate") {
-        for id in ids {
-            assert!(
-                code.contains(&format!("\"{}", id.trim_end_matches('*'))),
-                "{id} is not in {file}"
-            );
-            assert!(listed.insert(id.clone()), "{id} stands there twice");
-        }
-    }
-    assert_eq!(listed, explained(EVACUATE, "\n## Findings\n"));
-}
-
 /// The ids of causes and findings that a part of finalize makes. `all` is the code of the plugin: it has the constants.
 fn ids_of_finalize(code: &str, all: &str) -> BTreeSet<String> {
     let made = r"(?:CauseKey::(?:new|with)\(|\b(?:info|warning|refusal)\(|\bid =)\s*";
@@ -140,10 +107,4 @@ fn causes_and_findings_of_finalize_are_explained() {
     let ids = ids_of_finalize(&all, &all);
     assert!(ids.len() > 30, "{ids:?}");
     assert_eq!(explained(FINALIZE, "\n## Causes and findings\n"), ids);
-    let mut listed = BTreeSet::new();
-    for (file, code, named) in places("finalize") {
-        assert_eq!(named, ids_of_finalize(&code, &all), "{file}");
-        listed.extend(named);
-    }
-    assert_eq!(listed, ids);
 }

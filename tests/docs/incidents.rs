@@ -1,8 +1,8 @@
-//! The commands of `docs/incidents.md` and of the README.
+//! The commands of `docs/incidents.md`.
 
 use std::{fs, path::Path};
 
-use crate::{flags::assert_valid, read, root};
+use crate::{read, root};
 
 fn sources(path: &Path) -> String {
     match fs::read_dir(path) {
@@ -27,13 +27,5 @@ fn a_drill_runs_each_command() {
             calls.any(|call| call.trim_start().starts_with(&format!("{line:?}"))),
             "no drill runs {line:?}"
         );
-    }
-}
-
-#[test]
-fn each_command_is_valid_as_printed() {
-    let text = read("docs/incidents.md") + &read("README.md");
-    for line in text.lines().filter(|line| line.starts_with("    kubectl ")) {
-        assert_valid(&line.to_lowercase());
     }
 }

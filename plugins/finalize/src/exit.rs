@@ -1,4 +1,4 @@
-//! Which exit code a command ends with (docs/exit-codes.md). Errors carry their own.
+//! Which exit code a command ends with (docs/reference/common.md). Errors carry their own.
 
 use upkeep::Exit;
 

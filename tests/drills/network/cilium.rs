@@ -43,7 +43,7 @@ fn import(site: &Site, image: &str) {
 
 /// A command of the manual, by a part of it.
 fn manual(part: &str) -> &'static str {
-    include_str!("../../../docs/cni-migration.md")
+    include_str!("../../../docs/cni-purge.md")
         .lines()
         .filter_map(|line| line.strip_prefix("    "))
         .find(|line| line.contains(part))

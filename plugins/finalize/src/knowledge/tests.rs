@@ -159,7 +159,6 @@ fn all_entries_of_a_name() {
 fn the_example_of_the_documentation() {
     let page = include_str!("../../../../docs/finalize.md");
     let (_, section) = page.split_once("## Finalizers of your own").unwrap();
-    let (section, _) = section.split_once("\n## ").unwrap();
     let example: Vec<&str> = section.lines().filter_map(|line| line.strip_prefix("    ")).collect();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("own.yaml");
