@@ -1,4 +1,4 @@
-//! `kubectl etcd-status` as a user runs it, against real clusters of etcd. Names begin with the row of the conformance list.
+//! `kubectl etcd-status` as a user runs it, against real clusters of etcd.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stderr, missing_docs)]
 
 #[path = "etcd-status/kit.rs"]

@@ -1,4 +1,4 @@
-//! `kubectl evacuate` as a user runs it, against a real control plane. Names begin with the row of the conformance list.
+//! `kubectl evacuate` as a user runs it, against a real control plane.
 #![allow(clippy::unwrap_used, clippy::expect_used, missing_docs)]
 
 #[path = "evacuate/gate.rs"]
