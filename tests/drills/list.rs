@@ -85,6 +85,7 @@ pub static DRILLS: &[Drill] = &[
     drill("guard", "new-three", guard::every_command).needs("cilium"),
     drill("via-pod", "bare", network::via_pod::sees_the_same),
     drill("dual-stack", "bare", network::symptoms::dual_stack),
+    drill("used-tunnel", "bare", network::removal::used_tunnel),
     drill("from-flannel", "bare", network::cilium::from_flannel).needs("cilium old"),
     drill("move-back", "new-single", network::cilium::back).needs("cilium"),
     drill("upgrade-move", "new-single", upgrade::move_to_cilium).needs("cilium previous"),

@@ -52,7 +52,7 @@ pub struct Site {
 }
 
 pub fn plugins() -> PathBuf {
-    env::current_exe().unwrap().with_file_name("")
+    env::var_os("UPKEEP_PLUGINS").map_or_else(|| env::current_exe().unwrap().with_file_name(""), PathBuf::from)
 }
 
 pub fn until(what: &str, mut holds: impl FnMut() -> bool) {

@@ -1,4 +1,4 @@
-//! Namespaces. The names of the tests begin with the row of the conformance list.
+//! Namespaces.
 
 use serde_json::json;
 use testsupport::{DEFAULT_TIMEOUT, wait_for};

@@ -202,9 +202,11 @@ pub fn from_flannel(site: &Site) {
     site.paste(&manual(">cilium.yaml").replace("calico", "flannel"))
         .expect(3);
     install(site);
-    site.incident("cni-purge flannel --replace-with=cilium --sudo", "--yes")
+    let ran = site
+        .incident("cni-purge flannel --replace-with=cilium --sudo", "--yes")
         .expect(0);
     assert_served(site);
+    site.admin(&ran.hint("kubectl delete namespace"));
     assert_moved(site);
 }
 

@@ -130,3 +130,24 @@ metadata: {name: calico-node, namespace: calico-system, finalizers: [tigera.io/c
     remove(site, "cni-purge calico --rescue --sudo --yes");
     install_again(site);
 }
+
+/// As with Canal, the pods of another plugin reach other nodes by `flannel.1`.
+pub fn used_tunnel(site: &Site) {
+    site.spend("");
+    for (number, node) in site.nodes.iter().enumerate() {
+        site.sh(
+            node,
+            &format!(
+                "ip link add flannel.1 up type vxlan id 1 group 239.0.0.1 dev eth0 dstport 8472
+            ip addr add 10.88.200.1{number}/24 dev flannel.1
+            for n in 0 1 2; do [ $n = {number} ] || ip route replace 10.88.$n.0/24 via 10.88.200.1$n; done"
+            ),
+        );
+    }
+    site.run_dns();
+    site.run_pod("w1");
+    let refused = || site.purge("flannel --nodes-only --node=w1 --yes").expect(3);
+    refused().says("on flannel.1: default/lone");
+    site.sh("w1", "cd /etc/cni/net.d; cp *.conflist 10-canal.conflist.cilium_bak");
+    refused().says("Canal");
+}

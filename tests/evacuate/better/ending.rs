@@ -322,3 +322,26 @@ fn b13_a_stopped_terminal_does_not_stop_the_run() {
     shell.kill().unwrap();
     shell.wait().unwrap();
 }
+
+#[test]
+fn it_outlives_its_terminal_with_nohup_and_raises_the_limit_of_files() {
+    let cluster = Cluster::shared();
+    let ns = cluster.namespace("nohup");
+    let [a, _b] = ns.nodes(["a", "b"]);
+    ns.statefulset("slow", 1, &Shape::new().prefers(&a).never_stops().grace(600));
+    ns.wait_pods_ready(1);
+    let mut shell = std::process::Command::new("/bin/sh");
+    shell.envs(cluster.env()).args([
+        "-c",
+        "ulimit -Sn 256; exec /usr/bin/nohup \"$0\" $1",
+        env!("CARGO_BIN_EXE_kubectl-evacuate"),
+        &a,
+    ]);
+    let mut live = Live::start(shell);
+    live.wait_for("evicting pod");
+    let limits: String = std::fs::read_to_string(format!("/proc/{}/limits", live.pid())).unwrap();
+    assert!(!limits.contains(" 256 "), "{limits}");
+    live.signal("HUP");
+    live.signal("INT");
+    live.finish().expect(130);
+}

@@ -1,5 +1,4 @@
-//! What no real server can be made to show at will: answers and news in an order that is written down here. Names of
-//! tests begin with their row of the conformance list.
+//! What no real server can be made to show at will: answers and news in an order that is written down here.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod doubts;

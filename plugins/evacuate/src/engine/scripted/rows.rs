@@ -1,4 +1,4 @@
-//! Rows of the conformance list, one after the other.
+//! Cases of a drain, one after the other.
 
 use std::time::Duration;
 
