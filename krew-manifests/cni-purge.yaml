@@ -17,19 +17,7 @@ spec:
     sends packets between pods, and --fix repairs what it can.
     "kubectl cni-purge calico --replace-with=cilium" moves a cluster node by node.
   caveats: |
-    The plugin connects to nodes by SSH, with the "ssh" of your system, and needs
-    root there: add --sudo, or log in with --ssh-user=root. With --no-ssh, "list"
-    and "doctor" use only the API server.
-
-    Before the plugin changes nodes or objects, it saves their previous state in
-    ${XDG_STATE_HOME:-$HOME/.local/state}/kubectl-upkeep.
-
-    To complete names after "kubectl cni-purge", kubectl needs a link that Krew
-    cannot create. On Linux and macOS, create it once:
-      cd "$(dirname "$(command -v kubectl-cni_purge)")"
-      ln -sf kubectl-cni_purge kubectl_complete-cni_purge
-    Krew does not delete this link when you uninstall the plugin. The manual page
-    and completion scripts are in ${KREW_ROOT:-$HOME/.krew}/store/cni-purge.
+    Needs the program "ssh", and root on the nodes: add --sudo or --ssh-user=root.
   platforms:
   - selector:
       matchLabels:

@@ -18,16 +18,9 @@ spec:
     do, and what etcd would answer. Operations such as "recover", "replace",
     "defrag" and "snapshot save" show their steps and ask first.
   caveats: |
-    You need permission to list pods in kube-system and to forward their ports; see
-    docs/rbac/etcd-status-look.yaml. Managed control planes (EKS, GKE, AKS) do not
-    give access to their etcd.
-
-    To complete names after "kubectl etcd-status", kubectl needs a link that Krew
-    cannot create. On Linux and macOS, create it once:
-      cd "$(dirname "$(command -v kubectl-etcd_status)")"
-      ln -sf kubectl-etcd_status kubectl_complete-etcd_status
-    Krew does not delete this link when you uninstall the plugin. The manual page
-    and completion scripts are in ${KREW_ROOT:-$HOME/.krew}/store/etcd-status.
+    Needs permission to list pods in kube-system and to forward their ports.
+    Changes and recovery also need the program "ssh" and root on the nodes.
+    Managed control planes (EKS, GKE, AKS) give no access to their etcd.
   platforms:
   - selector:
       matchLabels:

@@ -17,15 +17,8 @@ spec:
     the node afterwards. By SSH, it can reboot, shut down, reset or rejoin the
     machine.
   caveats: |
-    To complete names after "kubectl evacuate", kubectl needs a link that Krew
-    cannot create. On Linux and macOS, create it once:
-      cd "$(dirname "$(command -v kubectl-evacuate)")"
-      ln -sf kubectl-evacuate kubectl_complete-evacuate
-    Krew does not delete this link when you uninstall the plugin. The manual page
-    and completion scripts are in ${KREW_ROOT:-$HOME/.krew}/store/evacuate.
-
-    Before the plugin changes or deletes objects that nothing re-creates, it saves
-    them in ${XDG_STATE_HOME:-$HOME/.local/state}/kubectl-upkeep.
+    --reboot, --shutdown, --reset, --rejoin and --prune-images need the program
+    "ssh", and root on the nodes: add --sudo or --ssh-user=root.
   platforms:
   - selector:
       matchLabels:

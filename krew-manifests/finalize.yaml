@@ -15,16 +15,6 @@ spec:
     finalizers only if you allow it, one by one, after a backup.
     It also finds all stuck objects in a cluster, objects that would get stuck if
     deleted, and objects whose namespace no longer exists.
-  caveats: |
-    To complete names after "kubectl finalize", kubectl needs a link that Krew
-    cannot create. On Linux and macOS, create it once:
-      cd "$(dirname "$(command -v kubectl-finalize)")"
-      ln -sf kubectl-finalize kubectl_complete-finalize
-    Krew does not delete this link when you uninstall the plugin. The manual page
-    and completion scripts are in ${KREW_ROOT:-$HOME/.krew}/store/finalize.
-
-    Before the plugin changes or deletes objects that nothing re-creates, it saves
-    them in ${XDG_STATE_HOME:-$HOME/.local/state}/kubectl-upkeep.
   platforms:
   - selector:
       matchLabels:

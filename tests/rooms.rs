@@ -35,14 +35,15 @@ const FINALIZE: &[&[&str]] = &[
 ];
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
 const CNI_PURGE: &[&[&str]] = &[
-    &["checks", "traffic"],
+    &["checks", "diagnosis", "traffic"],
     &["cli"],
     &["access", "act"],
     &["change"],
     &["probe", "symptoms"],
     &["render"],
     &["purge", "doctor"],
-    &["fix", "replace"],
+    &["fix"],
+    &["replace"],
     &["run"],
 ];
 const ETCD_STATUS: &[&[&str]] = &[

@@ -60,7 +60,10 @@ mod tests {
     #[test]
     fn the_page_lists_exactly_these_checks() {
         let page = include_str!("../../../docs/reference/cni-purge.md");
-        let rows = page.lines().filter(|line| line.starts_with("| C"));
+        let rows = page
+            .lines()
+            .skip_while(|line| *line != "## Checks")
+            .filter(|line| line.starts_with("| C"));
         let checks = CHECKS.all().unwrap();
         let expected = checks
             .iter()

@@ -2,7 +2,7 @@
 
 use upkeep::{
     Exit, Result,
-    finding::{Finding, Level},
+    finding::Level,
     ui::{Ui, list, rerun},
 };
 
@@ -11,9 +11,10 @@ use crate::{
     catalogue::Catalogue,
     cli::Cli,
     decide::{
-        doctor::{Repair, examine},
+        doctor::examine,
         unread::{Unread, unread},
     },
+    diagnosis::Diagnosis,
     probe::{Kind, Probe, Report},
     render::{
         self,
@@ -30,19 +31,6 @@ pub struct Doctor<'a> {
     pub cli: &'a Cli,
     pub ui: &'a Ui,
     pub catalogue: &'a Catalogue,
-}
-
-pub struct Diagnosis {
-    pub findings: Vec<Finding>,
-    pub repairs: Vec<Repair>,
-    pub unread: Vec<Unread>,
-}
-
-impl Diagnosis {
-    /// The important facts that are unread.
-    pub fn gaps(&self) -> impl Iterator<Item = &Unread> {
-        self.unread.iter().filter(|gap| gap.level >= Level::Warn)
-    }
 }
 
 impl Doctor<'_> {

@@ -4,6 +4,7 @@ mod access;
 mod change;
 mod checks;
 mod cli;
+mod diagnosis;
 mod doctor;
 mod fix;
 mod probe;

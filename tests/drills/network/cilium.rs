@@ -331,5 +331,6 @@ pub fn removal(site: &Site) {
             .contains("cilium")
     );
     site.run_dns();
+    site.judge("");
     site.purge("doctor --probe").expect(0);
 }

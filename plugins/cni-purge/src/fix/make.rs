@@ -18,7 +18,7 @@ use crate::{
         plan::{Batch, Plan},
         unread::unread,
     },
-    doctor::Diagnosis,
+    diagnosis::Diagnosis,
     facts::Backend,
     probe::Report,
 };

@@ -7,7 +7,7 @@ use upkeep::{Error, Result};
 use super::Fixer;
 use crate::{
     access::Access,
-    doctor::Diagnosis,
+    diagnosis::Diagnosis,
     probe::{Report, Sent},
     render::doctor::Repaired,
     symptoms::SYMPTOMS,

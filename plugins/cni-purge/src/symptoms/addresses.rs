@@ -18,7 +18,7 @@ use crate::{
         doctor::{Fix, Repair, current},
         plan::{Batch, Tool},
     },
-    doctor::Diagnosis,
+    diagnosis::Diagnosis,
     facts::{Local, RangeSource},
     gather::cluster::Reader,
 };

@@ -21,7 +21,7 @@ pub use self::explain::explain;
 use crate::{
     access::Access,
     decide::unread::{Unread, unread},
-    doctor::Diagnosis,
+    diagnosis::Diagnosis,
     facts::Cluster,
     gather::cluster::Reader,
 };
