@@ -1,6 +1,6 @@
 //! What an operator sees: nodes without a network, pods without a sandbox, and system pods that are not Ready.
 //!
-//! [`read`] gathers them, [`addresses`] counts a full pool, and [`explain`] gives each symptom its cause.
+//! [`read`] gathers them, [`addresses`] counts a full pool, and [`explain()`] gives each symptom its cause.
 
 mod addresses;
 mod explain;
