@@ -27,3 +27,19 @@ impl Restore {
     /// The format.
     pub const VERSION: u8 = 1;
 }
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    #[test]
+    fn a_restore_of_format_3_opens_whole() {
+        let stored: String = std::fs::read_to_string("../../tests/stored/format-3/restore.json").unwrap();
+        let restore: Restore = serde_json::from_str(&stored).unwrap();
+        assert_eq!(restore.version, Restore::VERSION);
+        assert_eq!(json!(restore), stored.parse::<Value>().unwrap());
+    }
+}

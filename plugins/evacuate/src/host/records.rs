@@ -34,26 +34,26 @@ impl Work<'_> {
     }
 
     pub(super) async fn records(&self) -> Result<BTreeMap<String, Reboot>> {
-        Ok(current(&self.round().await?).unwrap_or_default())
+        Ok(current(&self.round().await?, Timestamp::now()).unwrap_or_default())
     }
 }
 
 /// Nothing if the round is too old. One through a large pool can itself take longer.
-fn current(lease: &Lease) -> Option<BTreeMap<String, Reboot>> {
+fn current(lease: &Lease, now: Timestamp) -> Option<BTreeMap<String, Reboot>> {
     let read = |(key, text): (&String, &String)| {
         Some((key.strip_prefix(PREFIX)?.to_owned(), serde_json::from_str(text).ok()?))
     };
     let records: BTreeMap<String, Reboot> = lease.annotations().iter().filter_map(read).collect();
     let latest: Option<Timestamp> = records.values().map(|record| record.since).max();
     latest
-        .is_none_or(|at| Timestamp::now().duration_since(at) <= KEPT)
+        .is_none_or(|at| now.duration_since(at) <= KEPT)
         .then_some(records)
 }
 
 impl Permitted<'_> {
     pub(super) async fn forget_old_round(&self) -> Result<()> {
         let ((api, name), lease) = (self.lease(), self.round().await?);
-        if current(&lease).is_none() {
+        if current(&lease, Timestamp::now()).is_none() {
             self.explained(api.delete(&name, &unchanged(&lease)).await)?;
         }
         Ok(())
@@ -95,4 +95,28 @@ impl Permitted<'_> {
 
 pub fn is_missing(error: &kube::Error) -> bool {
     status(error).is_some_and(|status| status.code == 404)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use serde_json::Value;
+
+    use super::*;
+
+    #[test]
+    fn the_reboots_of_format_3_open_whole_for_a_day() {
+        let stored: Vec<u8> = std::fs::read("../../tests/stored/format-3/reboots.json").unwrap();
+        let lease: Lease = serde_json::from_slice(&stored).unwrap();
+        let began: Timestamp = lease.creation_timestamp().unwrap().0;
+        let records: BTreeMap<String, Reboot> = current(&lease, began).unwrap();
+        assert_eq!(records.len(), 2);
+        assert_eq!(records.values().filter(|record| record.is_done).count(), 1);
+        for (uid, record) in records {
+            let mut stored: Value = lease.annotations()[&format!("{PREFIX}{uid}")].parse().unwrap();
+            stored["v2.settings"] = json!([]);
+            assert_eq!(json!(record), stored);
+        }
+        assert!(current(&lease, began + KEPT * 2).is_none());
+    }
 }

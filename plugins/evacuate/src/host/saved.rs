@@ -146,3 +146,29 @@ fn with_node(saved: Saved, node: &core::Node, raw: &Value) -> Saved {
         ..saved
     }
 }
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn a_machine_and_its_stage_of_format_3_open_whole() {
+        let sample = |name: &str| fs::read_to_string(format!("../../tests/stored/format-3/{name}")).unwrap();
+        let folder = tempfile::tempdir().unwrap();
+        fs::create_dir(folder.path().join("machines")).unwrap();
+        fs::write(folder.path().join("machines/w1.json"), sample("machine.json")).unwrap();
+        let saved: Value = json!(read(folder.path(), "w1").unwrap().unwrap());
+        let stored: Value = sample("machine.json").parse().unwrap();
+        assert_eq!(stored["version"], 1);
+        for (key, value) in stored.as_object().unwrap() {
+            assert_eq!(saved[key], *value, "{key}");
+        }
+
+        let stage: String = sample("stage").trim_end().to_owned();
+        let output: String = format!("stage {} \n{stage}\n", stage.len());
+        assert_eq!(machine::parse::machine(output.as_bytes()).stage, Stage::Changed);
+    }
+}
