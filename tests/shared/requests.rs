@@ -1,5 +1,8 @@
 //! The requests that the library sends.
 
+use std::io::{Read as _, Write as _};
+use std::net::TcpListener;
+
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::policy::v1::Eviction;
 use kube::api::{Api, DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions};
@@ -9,7 +12,7 @@ use testsupport::{Cluster, Shape};
 use upkeep::error;
 use upkeep::lock::{self, Claim, Identity, Verdict};
 
-use crate::bench::{AGENT, connect, probe};
+use crate::bench::{AGENT, connect, connect_with, flags, probe};
 
 /// Evicts a pod in the same way as the plugins.
 async fn evict(pods: &Api<Pod>, name: &str, uid: &str, grace: u32) -> Result<Status, kube::Error> {
@@ -217,4 +220,37 @@ async fn of_two_runs_one_gets_the_claim_and_the_loser_notices() {
         .unwrap();
     let left = api.get(&node).await.unwrap().metadata.annotations.unwrap_or_default();
     assert!(!left.contains_key(lock::LOCK));
+}
+
+/// A server that closes its first connection stands for a load balancer that gives up an API server.
+#[tokio::test(flavor = "current_thread")]
+async fn only_a_plain_read_is_repeated_after_a_closed_connection() {
+    for (method, path, upgrade, is_repeated) in [
+        ("GET", "/api/v1/nodes", None, true),
+        ("GET", "/api/v1/nodes?watch=true", None, false),
+        ("GET", "/api/v1/namespaces/a/pods/b/exec", Some("websocket"), false),
+        ("POST", "/api/v1/nodes", None, false),
+        ("DELETE", "/api/v1/nodes/a", None, false),
+    ] {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let mut args = flags(Cluster::shared().kubeconfig());
+        args.server = Some(format!("http://{}", listener.local_addr().unwrap()));
+        std::thread::spawn(move || {
+            for (mut stream, answer) in listener
+                .incoming()
+                .flatten()
+                .zip(["", "HTTP/1.1 204 No Content\r\n\r\n"])
+            {
+                let _ = stream.read(&mut [0; 8192]);
+                let _ = stream.write_all(answer.as_bytes());
+            }
+        });
+        let mut request = http::Request::builder().method(method).uri(path);
+        if let Some(protocol) = upgrade {
+            request = request.header("upgrade", protocol);
+        }
+        let request = request.body(kube::client::Body::empty()).unwrap();
+        let answer = connect_with(&args).await.0.client.send(request).await;
+        assert_eq!(answer.is_ok(), is_repeated, "{method} {path}");
+    }
 }

@@ -1,10 +1,10 @@
-//! Sends every request: adds credentials, limits its time, shows warnings of the server, retries once after a 401, and
-//! logs it.
+//! Sends every request: adds credentials, limits its time, shows warnings of the server, and logs it. It retries once
+//! after a 401, or if the connection of a read closes.
 
 use std::sync::Arc;
 
-use http::header::{AUTHORIZATION, CONNECTION, CONTENT_TYPE, HeaderName, LOCATION, RETRY_AFTER};
-use http::{Request, Response, StatusCode};
+use http::header::{AUTHORIZATION, CONNECTION, CONTENT_TYPE, HeaderName, LOCATION, RETRY_AFTER, UPGRADE};
+use http::{Method, Request, Response, StatusCode};
 use kube::client::Body;
 use kube::{Client, Config};
 use tokio::sync::Mutex;
@@ -139,7 +139,7 @@ impl Session {
         let line = format!("{} {}{}", request.method(), self.server, request.uri());
         let bound = Bound::new(&request, self.limits);
         let managed_fields = request.extensions().get().copied().unwrap_or(self.managed_fields);
-        let answer = bound.wait(client.send(request)).await;
+        let answer = bound.wait(send_or_repeat(&client, request)).await;
         let took = started.elapsed().as_millis();
         let response = match answer {
             Ok(Ok(response)) => response,
@@ -184,6 +184,23 @@ impl Session {
         }
         let page = header(response, CONTENT_TYPE).is_some_and(|value| value.starts_with("text/html"));
         (page && status.is_success()).then(|| error::not_kubernetes(&self.server, status.as_u16(), "<html>"))
+    }
+}
+
+/// A load balancer closes the connections of an API server that fails, and sends new ones to another server.
+///
+/// Only plain reads are repeated: a write or an exec may have had its effect, and the caller of a watch resumes it.
+async fn send_or_repeat(client: &Client, request: Request<Body>) -> kube::Result<Response<Body>> {
+    if request.method() != Method::GET || request.headers().contains_key(UPGRADE) || is_stream(&request) {
+        return client.send(request).await;
+    }
+    let (parts, body) = request.into_parts();
+    match client.send(Request::from_parts(parts.clone(), body)).await {
+        Err(error) if error::is_closed(&error) => {
+            tracing::debug!("GET {}: the connection was closed; retrying", parts.uri);
+            client.send(Request::from_parts(parts, Body::empty())).await
+        }
+        answer => answer,
     }
 }
 

@@ -11,8 +11,8 @@ mod transport;
 pub(crate) use api::{DEFAULT_SERVER, not_kubernetes};
 pub use api::{describe, from_kube, is_transient, status};
 pub use exit::Exit;
-pub(crate) use transport::ViaProxy;
 pub use transport::{NoAnswer, TooLarge, Wait, is_too_large};
+pub(crate) use transport::{ViaProxy, is_closed};
 
 use std::fmt;
 

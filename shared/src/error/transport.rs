@@ -166,6 +166,10 @@ pub fn is_too_large(error: &kube::Error) -> bool {
     chain(error).any(|link| link.is::<TooLarge>())
 }
 
+pub(crate) fn is_closed(error: &kube::Error) -> bool {
+    matches!(find(error), Cause::Closed)
+}
+
 pub(super) fn is_transient(error: &kube::Error) -> bool {
     matches!(
         find(error),
