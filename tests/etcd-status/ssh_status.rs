@@ -44,7 +44,7 @@ fn m12_stopped_nodes_with_and_without_sudo() {
     assert_eq!(stopped.len(), 3, "{seen:#}");
     let hint = stopped[0]["hint"].as_str().unwrap();
     let command = "move it back: 'kubectl etcd-status recover";
-    assert!(hint.starts_with(command), "{hint}");
+    assert!(hint.starts_with(command) && hint.contains(" --timeout=15s"), "{hint}");
     let hint = stopped[2]["hint"].as_str().unwrap();
     let command = "on node cp3, as root: 'findmnt -T /var/lib/etcd'";
     assert!(hint.starts_with(command), "{hint}");

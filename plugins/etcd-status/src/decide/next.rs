@@ -6,7 +6,7 @@ use upkeep_etcd::metrics::Alarm;
 use super::{Diagnosis, Verdict, advice::Owner};
 use crate::facts::{Facts, Layout};
 
-const ACCESS: [&str; 12] = [
+const ACCESS: [&str; 13] = [
     "endpoints",
     "cacert",
     "cert",
@@ -19,6 +19,7 @@ const ACCESS: [&str; 12] = [
     "ssh-option",
     "ssh-host",
     "sudo",
+    "timeout",
 ];
 
 /// A command of this plugin that reaches etcd in the same way as this run.
@@ -32,7 +33,7 @@ pub fn own_command(words: &[&str]) -> String {
 
 /// The same as root on the nodes.
 pub fn ssh_command(words: &[&str]) -> String {
-    by_ssh("kubectl etcd-status", words)
+    by_ssh("kubectl etcd-status", words, &["timeout"])
 }
 
 /// Resets a control plane node, and joins it again.
@@ -40,11 +41,19 @@ pub fn rejoin_command(node: &str) -> String {
     by_ssh(
         "kubectl evacuate",
         &[&format!("node/{node}"), "--rejoin", "--control-plane"],
+        // In evacuate, `--timeout` limits the whole run.
+        &[],
     )
 }
 
-fn by_ssh(program: &str, words: &[&str]) -> String {
-    let flags = given_flags(&["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"]);
+fn by_ssh(program: &str, words: &[&str], more: &[&str]) -> String {
+    let flags = given_flags(
+        &[
+            &["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"],
+            more,
+        ]
+        .concat(),
+    );
     command(
         program,
         words

@@ -38,7 +38,12 @@ pub struct Reached {
 pub async fn look(host: Host, limit: Duration) -> Reached {
     let (local, handshakes) = match read(&host, limit).await {
         Ok((local, handshakes)) => (Ok(local), handshakes),
-        Err(error) => (Err(error), None),
+        Err(mut error) => {
+            if let HostError::TimedOut(evidence) = &mut error {
+                evidence.next += "; if it is only slow, raise --timeout";
+            }
+            (Err(error), None)
+        }
     };
     Reached {
         machine: Machine {
