@@ -114,7 +114,9 @@ pub fn interrupted(site: &Site) {
         site.power_on("w1");
         site.admin("kubectl wait --for=condition=Ready --timeout=2m node/w1");
     }
-    site.admin("kubectl evacuate w1 --uncordon; kubectl uncordon w1");
+    // The cordon is that of the administrator.
+    let ran = site.run("evacuate w1 --uncordon").expect(4);
+    site.admin(&ran.hint("kubectl uncordon"));
 }
 
 /// A node that does not return stops the run.
