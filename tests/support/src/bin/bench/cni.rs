@@ -12,7 +12,7 @@ use testsupport::{CNI_TOOLS, Cluster, Hosts, Live, Options, TestHost};
 use super::{
     etcd::number,
     residue::residue,
-    round::{Usage, measured},
+    round::{Usage, measured, with_few_files},
 };
 
 const HOSTS: usize = 20;
@@ -173,7 +173,7 @@ impl<'a> Bed<'a> {
 
     /// Runs the plugin for the first hosts.
     fn purge(&self, plugin: &Path, count: usize) -> Measured {
-        let mut command = Command::new(plugin);
+        let mut command = with_few_files(plugin);
         command
             .env_clear()
             .envs(self.cluster.env())

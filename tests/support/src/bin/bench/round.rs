@@ -135,7 +135,7 @@ impl<'a> Round<'a> {
                 drain
             }
             Tool::Evacuate(program) | Tool::Before(program) => {
-                let mut evacuate = Command::new(program);
+                let mut evacuate = with_few_files(program);
                 evacuate.args(["--parallel", &self.nodes.len().to_string()]);
                 evacuate
             }
@@ -195,6 +195,13 @@ fn wait_until_idle() {
 fn replicas(namespace: &Ns<'_>, field: &str) -> u64 {
     let deployments = namespace.list("apps/v1/Deployment");
     deployments.iter().filter_map(|d| d["status"][field].as_u64()).sum()
+}
+
+/// With 256 open files at most, the default of macOS. The plugin cannot raise this limit.
+pub fn with_few_files(plugin: &Path) -> Command {
+    let mut command = Command::new("/usr/bin/prlimit");
+    command.arg("--nofile=256").arg(plugin);
+    command
 }
 
 /// Runs a program to its end. Returns its duration and its resource usage.
