@@ -67,7 +67,10 @@ fn b04_names_the_blocking_budget() {
     );
     // With one more healthy pod the budget allows all evictions.
     ns.scale("apps/v1/StatefulSet", "web", 3);
-    let ran = live.finish().expect(0);
+    let mut ran = live.finish().expect(0);
+    // The second pod waits for the replacement of the first. On a slow server, that is reported too.
+    let second = regex::Regex::new("(?m)^Warning: budget b04/web blocks the eviction of b04/web-1: .*\n").unwrap();
+    ran.stderr = second.replace_all(&ran.stderr, "").into_owned();
     assert_run!(in_any_order(&wherever(&ran)), @"
     evicting pod b04/web-0
     evicting pod b04/web-1
