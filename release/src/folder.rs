@@ -17,7 +17,8 @@ use crate::{
 /// # Errors
 /// It cannot be created.
 pub fn building(workspace: &Workspace) -> Result<PathBuf> {
-    let folder = workspace.target.join("dist");
+    // Cargo has a folder beside it for each profile, also for `dist`.
+    let folder = workspace.target.join("archives");
     let text = || format!("cannot create {}", folder.display());
     if folder.exists() {
         fs::remove_dir_all(&folder).with_context(text)?;
@@ -76,6 +77,17 @@ pub fn bring(workspace: &Workspace, from: &Path, to: &Path) -> Result<()> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_files_of_cargo_are_not_part_of_a_release() {
+        let (mut workspace, target) = (Workspace::here().unwrap(), tempfile::tempdir().unwrap());
+        workspace.target = target.path().to_owned();
+        let folder: PathBuf = building(&workspace).unwrap();
+        for profile in ["debug", "release", "dist"] {
+            fs::create_dir_all(target.path().join(profile).join(".fingerprint")).unwrap();
+        }
+        assert_eq!(fs::read_dir(folder).unwrap().count(), 0);
+    }
 
     #[test]
     fn what_is_not_from_here_stays() {
