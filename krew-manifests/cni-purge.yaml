@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: cni-purge
 spec:
-  version: v0.3.0
+  version: v0.4.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Remove, repair or replace a CNI
   description: |
@@ -23,20 +23,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_linux_amd64.tar.gz
-    sha256: f1287a7d6754e461b4f04d52aa233e577de9f2ed6c85b36549501979f239f82c
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_linux_amd64.tar.gz
+    sha256: 678f722b0bbd892e3a67828633ffdea26af890b1b9a4ca3aa75cb89aa524a388
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_linux_arm64.tar.gz
-    sha256: 8e1f0f8590844f07565487620296758d8c6ed6f1b65de0c6748c2d7d7a59cd86
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_linux_arm64.tar.gz
+    sha256: fdd67bb80f73c2d3f97cbb50a8f2befb47d80ad60c05216a57957e206bcca295
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-cni-purge_v0.3.0_windows_amd64.tar.gz
-    sha256: ffc71c11a726b920b6c82602503a8d23a1268a78829911ec09a9429bd88ea7d1
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_windows_amd64.tar.gz
+    sha256: 445f843bc4320f17ba4b63523c5a02f408d617881ed7eea0a657afdfd80cce7e
     bin: kubectl-cni_purge.exe

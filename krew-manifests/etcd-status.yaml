@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: etcd-status
 spec:
-  version: v0.3.0
+  version: v0.4.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Check, change and recover etcd safely
   description: |
@@ -26,20 +26,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_linux_amd64.tar.gz
-    sha256: 9650414cc531e6d80f197e49f09145f40b579ab6aef1b9760ec27c9650afcebb
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_linux_amd64.tar.gz
+    sha256: 4420bb206cb3cfdab9780f4f963ddc9e2ddcaba9a926c4f9665ec5702c4c67c0
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_linux_arm64.tar.gz
-    sha256: 9d88b54cc48e6eb3bcfbff55b20c10fe71aa1f814dacb61d2893602e8ffcd29a
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_linux_arm64.tar.gz
+    sha256: ba5d23c718aff6794741f5574111a8bd96d3e3e1fc4b797e7198de9fc313f954
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-etcd-status_v0.3.0_windows_amd64.tar.gz
-    sha256: 7e724c5cc98292fe192e96645d3f42c8b0a90c759c0d898fa8518b21e6068e70
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_windows_amd64.tar.gz
+    sha256: 11f31f7fed80e6898a09b42240bbf52f9f298a4225556b1e0f7be1593eaeddf9
     bin: kubectl-etcd_status.exe

@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: evacuate
 spec:
-  version: v0.3.0
+  version: v0.4.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Empty a node safely and fast
   description: |
@@ -24,20 +24,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_linux_amd64.tar.gz
-    sha256: 84823b83ef7dca5dd4b384e83a3e90fe1f83249ac45785ac498d53672e4ea05a
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_linux_amd64.tar.gz
+    sha256: 01e28a17b5490eb04e50340c8b573d081f3e8f61faf9000877164a5d729f86ef
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_linux_arm64.tar.gz
-    sha256: 383e7ef62bf136add8b88aa65ce30d5ce03d9d4ab7b4252ab004cfe94497b535
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_linux_arm64.tar.gz
+    sha256: 202f5214de92b6ea39d74a8c40f172ed1eba5920aeae9b5b23c93f476cc5cbee
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-evacuate_v0.3.0_windows_amd64.tar.gz
-    sha256: 0acf09699226f0d53bb7cc559842b5219204098414ed6014cb1fba87d2adc297
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_windows_amd64.tar.gz
+    sha256: 256476f4af594d76483709408acd2e442469c2842c694064f0cbe04fed6a8839
     bin: kubectl-evacuate.exe

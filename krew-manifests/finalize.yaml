@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: finalize
 spec:
-  version: v0.3.0
+  version: v0.4.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Explain and fix stuck deletions
   description: |
@@ -20,20 +20,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_linux_amd64.tar.gz
-    sha256: 4ddafea52a59a4691f02776eb1219e6d132d4ebb4a59427b6c71a2817ee0301e
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_linux_amd64.tar.gz
+    sha256: a3cc6e8f8fea72188c77396ad83990bd39a8cf0c43fd571aa91be53660110dd3
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_linux_arm64.tar.gz
-    sha256: 91430a07c5331ee8c291d9a8d01a747a10168859e9981bcff8e65aa628df9425
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_linux_arm64.tar.gz
+    sha256: 2daeee5a08473049e36e226577493b92d84cef5c0cc23618016494927bd7f7c5
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.3.0/kubectl-finalize_v0.3.0_windows_amd64.tar.gz
-    sha256: 75b18092d192019c27e2d4e01c62a21f155920ce58edf1cd0a8d49d47192341a
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_windows_amd64.tar.gz
+    sha256: 183172259b23288ed8f5c723b8d3add09bd94d0e5aaa979b3ce416f7a5bbdf9d
     bin: kubectl-finalize.exe
