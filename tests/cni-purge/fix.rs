@@ -7,7 +7,7 @@ use crate::{
     installed::with_calico,
     kit::{Node, run},
     probe::{PODS, wait_healthy},
-    state::{assert_state, state},
+    state::{assert_same, state},
 };
 
 /// The real plugin adds the rules of a pod that does not exist.
@@ -38,7 +38,14 @@ fn packets_are_followed_and_nodes_are_repaired() {
         bed.doctor(&PODS).expect(1).says("node cp1: forwarding is off");
         sh("sysctl -w net.ipv4.ip_forward=1");
 
-        let (healthy, fix) = (state(host), |more: &[&str]| {
+        // The kubelet takes down the network of a probe after its pod is deleted. The result file goes last.
+        let without_probe = || -> Vec<String> {
+            wait_for("the end of the probe", DEFAULT_TIMEOUT, || {
+                let found = host.exec(&["grep", "-rq", "kubectl-upkeep-", "/var/lib/cni/results"]);
+                (found.code == Some(1)).then(|| state(host))
+            })
+        };
+        let (healthy, fix) = (without_probe(), |more: &[&str]| {
             bed.doctor(&[&["--fix", "--only=C02,C19"], more].concat())
         });
         sh(STALE_PORT);
@@ -54,7 +61,7 @@ fn packets_are_followed_and_nodes_are_repaired() {
                 .json()["repairs"][0]["state"],
             json!("fixed")
         );
-        assert_state(host, &healthy);
+        assert_same(&host.name, &without_probe(), &healthy);
 
         sh("mv /opt/cni/bin /etc/cni; mv /etc/cni/bin/portmap /root");
         fix(&["--yes"]).expect(1).says("C02 undone");

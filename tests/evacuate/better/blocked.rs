@@ -65,11 +65,12 @@ fn b04_names_the_blocking_budget() {
         evictions(&ns, mark).len() <= 1,
         "a shut budget is asked at most by one pod at a time"
     );
-    // With one more healthy pod the budget allows all evictions.
-    ns.scale("apps/v1/StatefulSet", "web", 3);
+    // One more healthy pod for each eviction. If the new web-0 exists before the disruption controller has seen the
+    // old one go, the budget counts it as evicted for two minutes.
+    ns.scale("apps/v1/StatefulSet", "web", 4);
     let mut ran = live.finish().expect(0);
-    // The second pod waits for the replacement of the first. On a slow server, that is reported too.
-    let second = regex::Regex::new("(?m)^Warning: budget b04/web blocks the eviction of b04/web-1: .*\n").unwrap();
+    // On a slow server, the wait of the second pod is reported too.
+    let second = regex::Regex::new("(?m)^Warning: budget b04/web .* the eviction of b04/web-1.*\n").unwrap();
     ran.stderr = second.replace_all(&ran.stderr, "").into_owned();
     assert_run!(in_any_order(&wherever(&ran)), @"
     evicting pod b04/web-0
