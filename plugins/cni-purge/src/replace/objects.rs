@@ -64,3 +64,31 @@ pub fn label(node: Object, is_set: bool) -> Edit {
         *value = if is_set { json!("true") } else { Value::Null }
     })
 }
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+    use crate::facts::Agent;
+
+    #[test]
+    fn a_move_of_format_3_has_the_same_marks() {
+        let stored: Vec<u8> = std::fs::read("../../tests/stored/format-3/move.json").unwrap();
+        let stored: Value = serde_json::from_slice(&stored).unwrap();
+        let [config, pool, node] = [0, 1, 2].map(|index: usize| &stored["items"][index]);
+        let cilium = Cilium {
+            agent: &Agent::default(),
+            config: Object {
+                path: String::new(),
+                value: json!({"data": {"cluster-pool-ipv4-cidr": pool["spec"]["cidr"]}}),
+            },
+        };
+        let pools: Vec<Object> = cilium.pools("/apis/crd.projectcalico.org/v1");
+        for (own, stored) in [(&cilium.node_config(), config), (&pools[0], pool)] {
+            for field in ["/apiVersion", "/kind", "/metadata/name", "/spec"] {
+                assert_eq!(own.value.pointer(field), stored.pointer(field), "{field}");
+            }
+        }
+        assert_eq!(node["metadata"]["labels"][LABEL], "true");
+    }
+}
