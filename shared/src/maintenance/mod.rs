@@ -164,7 +164,9 @@ impl Maintenance {
     async fn renew(&self) -> Error {
         loop {
             sleep(self.heartbeat).await;
-            let locks: Vec<Rc<dyn Lock>> = self.locks.borrow().clone();
+            // `Permit::lock` has a second reference while it takes a lock. Two attempts would confirm each other.
+            let is_idle = |lock: &&Rc<dyn Lock>| Rc::strong_count(lock) == 1;
+            let locks: Vec<Rc<dyn Lock>> = self.locks.borrow().iter().filter(is_idle).cloned().collect();
             let results: Vec<Result<()>> = join_all(locks.iter().map(|lock| lock.hold(Permit(self)))).await;
             if let Some(lost) = results
                 .into_iter()

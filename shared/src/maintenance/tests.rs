@@ -58,6 +58,31 @@ async fn only_another_holder_ends_the_run() {
     }
 }
 
+/// Takes several heartbeats, and counts its attempts.
+struct Slow(Rc<Cell<u32>>);
+
+impl Lock for Slow {
+    fn name(&self) -> &str {
+        "test"
+    }
+
+    fn hold<'a>(&'a self, run: Permit<'a>) -> LocalBoxFuture<'a, Result<()>> {
+        self.0.set(self.0.get() + 1);
+        sleep(run.heartbeat * 5).map(Ok).boxed_local()
+    }
+
+    fn release<'a>(&'a self, _: Permit<'a>) -> LocalBoxFuture<'a, ()> {
+        ready(()).boxed_local()
+    }
+}
+
+#[tokio::test]
+async fn a_lock_is_not_renewed_while_it_is_taken() {
+    let (run, attempts) = (maintenance(), Rc::new(Cell::new(0)));
+    run.run(Permit(&run).lock(Slow(Rc::clone(&attempts)))).await.unwrap();
+    assert_eq!(attempts.get(), 1);
+}
+
 #[tokio::test]
 async fn work_that_finishes_begins_no_step() {
     let (run, has_finished) = (maintenance(), Cell::new(false));

@@ -127,6 +127,8 @@ impl Lock for Entries {
 }
 
 async fn hold_in(store: &Store<'_>, run: Permit<'_>) -> Result<()> {
+    // If an attempt fails after its entry, the next one takes that entry as the lock. So add none beside another run.
+    check_free(&store.list().await?, &run)?;
     let (
         Identity {
             run: id,
