@@ -105,9 +105,9 @@ fn state(site: &Site) -> Vec<String> {
 fn agree_and_interrupt(site: &Site, line: &str, answer: &str) {
     let (input, mut keyboard) = std::io::pipe().unwrap();
     let mut terminal = site.shell(r#"exec script -qfc 'stty cols 80 rows 50; sh -c "$LINE"; echo code=$?' guard.out"#);
-    terminal
-        .env("LINE", format!("echo $$ >guard.pid; exec kubectl {line}"))
-        .stdin(input);
+    // A job in the background ignores SIGINT, and its children inherit that.
+    let line: String = format!("echo $$ >guard.pid; exec env --default-signal=INT kubectl {line}");
+    terminal.env("LINE", line).stdin(input);
     let screen = site.cluster.dir().join("guard.out");
     std::fs::write(&screen, "").unwrap();
     let mut live = Live::start(terminal);

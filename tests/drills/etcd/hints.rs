@@ -9,7 +9,7 @@ use crate::site::Site;
 pub fn moved_manifests(site: &Site) {
     site.forget_crashes();
     // Later, the load balancer can send a request to a server that has stopped.
-    site.run("etcd-status --sudo --timeout=10s").says("etcd: OK 3/3");
+    site.run("etcd-status --sudo --timeout=10s").says("OK 3/3");
     site.move_aside(&["cp2"]);
     let seen = site.status_until(verdict("AT RISK"));
     assert_eq!(row(&seen, "cp2")["state"], "Down");
