@@ -66,7 +66,9 @@ const COMMANDS: &[Row] = &[
     ),
 ];
 
-const OBJECTS: &str = r#"kubectl get nodes,daemonsets,ippools -A -o jsonpath='{range .items[*]}{.metadata.uid} {.metadata.labels} {.spec}{"\n"}{end}'
+/// While a member is no voter, the kubelet beside it has no API server, and a controller taints its node.
+const OBJECTS: &str = r#"kubectl get nodes,daemonsets,ippools -A -o jsonpath='{range .items[*]}{.metadata.uid} {.metadata.labels} {.spec}{"\n"}{end}' >objects
+sed -E 's/,\{"effect":"\w+","key":"node.kubernetes.io.(unreachable|not-ready)"[^}]*\}//g' objects
 kubectl get pods,configmaps -o jsonpath='{.items[*].metadata.uid}'; kubectl -n kube-public get leases -o name
 find . -maxdepth 1 -name 'guard.db*' -printf '%i\n'; find $XDG_STATE_HOME -path '*/machines/*'"#;
 const FILES: &str = r"cat /proc/sys/kernel/random/boot_id; ctr -n k8s.io images ls -q; iptables-save | grep -c FLANNEL || :
