@@ -258,7 +258,7 @@ impl<'a> Run<'a> {
             Decision::Apply(chosen) => {
                 unless_signalled(signals, self.watch_leases(&chosen, actions)).await??;
                 pace.pause = PAUSE.0;
-                self.apply(chosen, actions, history).await;
+                self.apply(chosen, actions, history, signals).await?;
             }
             Decision::Confirm(chosen) => {
                 pace.pause = PAUSE.0;
@@ -280,7 +280,7 @@ impl<'a> Run<'a> {
                     return Err(End::Declined { changed }.into());
                 }
                 unless_signalled(signals, self.watch_leases(&chosen, actions)).await??;
-                self.apply(chosen, actions, history).await;
+                self.apply(chosen, actions, history, signals).await?;
             }
         }
         Ok(())
@@ -300,9 +300,12 @@ fn has_changed(actions: &Actions<'_>, attempts: &[Attempt]) -> bool {
 
 /// A change that has begun is never cut off: it is one request, and its result has to be known.
 async fn unless_signalled<T>(signals: &mut Signals, work: impl Future<Output = T>) -> std::result::Result<T, End> {
+    // The runtime learns of signals only between two polls.
+    let work = async { (work.await, tokio::task::yield_now().await).0 };
     tokio::select! {
-        done = work => Ok(done),
+        biased;
         exit = signals.next() => Err(End::Signal(exit)),
+        done = work => Ok(done),
     }
 }
 

@@ -5,10 +5,11 @@ use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     Error,
     report::Finding,
+    signals::Signals,
     ui::{Ui, escape},
 };
 
-use super::{Run, Stop};
+use super::{Run, Stop, unless_signalled};
 use crate::{
     act::{ActionError, Actions, Original},
     diagnose::Lookup,
@@ -97,10 +98,16 @@ pub async fn dry_run(ui: &Ui, steps: Vec<Step>, actions: &Actions<'_>) -> Stop {
 impl Run<'_> {
     /// The steps are for different objects, and are made at the same time, once the API server has tried all of them.
     /// If it denies one, none is made.
-    pub async fn apply(&self, steps: Vec<Step>, actions: &Actions<'_>, history: &mut History) {
+    pub async fn apply(
+        &self,
+        steps: Vec<Step>,
+        actions: &Actions<'_>,
+        history: &mut History,
+        signals: &mut Signals,
+    ) -> Result<(), End> {
         let ui = self.context.ui;
         announce(ui, &steps, "");
-        let tried = try_all(steps, actions).await;
+        let tried = unless_signalled(signals, try_all(steps, actions)).await?;
         let failures = tried
             .iter()
             .filter_map(|(_, tried)| tried.as_ref().err()?.failure.as_ref());
@@ -110,7 +117,7 @@ impl Run<'_> {
                     failed(ui, step, error, history);
                 }
             }
-            return;
+            return Ok(());
         }
         let each = tried.into_iter().map(async |(step, tried)| {
             let made = match tried {
@@ -136,6 +143,7 @@ impl Run<'_> {
         if is_changed && !is_denied {
             actions.nudge(self.target).await;
         }
+        Ok(())
     }
 
     /// Objects without their namespace, and whether it was removed before this run.
