@@ -126,7 +126,9 @@ mod tests {
         let mut arrived = signal(SignalKind::interrupt())?;
         kill_process(getpid(), Signal::INT)?;
         arrived.recv().await;
-        assert_eq!(signals.next().now_or_never(), Some(Exit::Interrupted));
+        // The runtime of another test can deliver it, to one listener after the other.
+        let next = tokio::time::timeout(Duration::from_secs(30), signals.next()).await;
+        assert_eq!(next, Ok(Exit::Interrupted));
         Ok(())
     }
 }
