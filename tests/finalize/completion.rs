@@ -5,15 +5,17 @@ use crate::{
     scene::Scene,
 };
 
-fn offered(scene: &Scene, words: &[&str]) -> Vec<String> {
+pub fn offered(scene: &Scene, words: &[&str]) -> Vec<String> {
     let all: Vec<&str> = ["__complete"].iter().chain(words).copied().collect();
-    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_kubectl-finalize"));
-    command
-        .env_clear()
-        .envs(scene.cluster.env())
-        .env("KUBECONFIG", scene.cluster.kubeconfig())
-        .args(all);
-    run(command).expect(0).stdout.lines().map(str::to_owned).collect()
+    testsupport::completed(|| {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_kubectl-finalize"));
+        command
+            .env_clear()
+            .envs(scene.cluster.env())
+            .env("KUBECONFIG", scene.cluster.kubeconfig())
+            .args(&all);
+        run(command).expect(0).stdout.lines().map(str::to_owned).collect()
+    })
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::time::Duration;
 
-use testsupport::{Cluster, Node, stretched};
+use testsupport::{Cluster, Node, completed, stretched};
 
 use crate::bench::{Ran, probe, probe_path, probe_with, server_that_says};
 
@@ -16,6 +16,10 @@ fn nodes() {
     }
 }
 
+fn complete(words: &[&str]) -> Ran {
+    completed(|| probe(&[&["__complete"], words].concat()))
+}
+
 fn lines(ran: &Ran) -> Vec<&str> {
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
     ran.stdout.lines().collect()
@@ -25,31 +29,22 @@ fn lines(ran: &Ran) -> Vec<&str> {
 #[test]
 fn names_come_from_the_cluster_and_the_kubeconfig() {
     nodes();
-    assert_eq!(lines(&probe(&["__complete", "tab-"])), ["tab-one", "tab-two", ":4"]);
-    assert_eq!(
-        lines(&probe(&["__complete", "tab-one", "node/tab-t"])),
-        ["node/tab-two", ":4"]
-    );
+    assert_eq!(lines(&complete(&["tab-"])), ["tab-one", "tab-two", ":4"]);
+    assert_eq!(lines(&complete(&["tab-one", "node/tab-t"])), ["node/tab-two", ":4"]);
     // Completion does not offer a node that is already in the command.
+    assert_eq!(lines(&complete(&["node/tab-one", "tab-"])), ["tab-two", ":4"]);
+    assert_eq!(lines(&complete(&["-n", "kube-s"])), ["kube-system", ":4"]);
+    assert_eq!(lines(&complete(&["--context", ""])), ["testbed", ":4"]);
+    assert_eq!(lines(&complete(&["--user="])), ["admin", ":4"]);
     assert_eq!(
-        lines(&probe(&["__complete", "node/tab-one", "tab-"])),
-        ["tab-two", ":4"]
-    );
-    assert_eq!(lines(&probe(&["__complete", "-n", "kube-s"])), ["kube-system", ":4"]);
-    assert_eq!(lines(&probe(&["__complete", "--context", ""])), ["testbed", ":4"]);
-    assert_eq!(lines(&probe(&["__complete", "--user="])), ["admin", ":4"]);
-    assert_eq!(
-        lines(&probe(&["__complete", "--deprec"])),
+        lines(&complete(&["--deprec"])),
         ["--deprecated\tAlso read something deprecated, twice", ":4"]
     );
-    assert_eq!(
-        lines(&probe(&["__complete", "-o", "j"])),
-        ["json\tOne JSON document", ":4"]
-    );
+    assert_eq!(lines(&complete(&["-o", "j"])), ["json\tOne JSON document", ":4"]);
 
     // Completion uses the flags of the command: this user cannot list nodes.
     let config = Cluster::shared().user_kubeconfig("tab-nobody", &[]);
-    let ran = probe(&["__complete", "--kubeconfig", config.to_str().unwrap(), "tab-"]);
+    let ran = complete(&["--kubeconfig", config.to_str().unwrap(), "tab-"]);
     assert_eq!(lines(&ran), [":4"]);
 
     // The call of kubectl.
@@ -61,25 +56,20 @@ fn names_come_from_the_cluster_and_the_kubeconfig() {
     let path = env.iter().find(|(name, _)| *name == "PATH").unwrap().1.clone();
     let path = format!("{}:{path}", dir.path().display());
     let mut kubectl = Command::new(Cluster::shared().kubectl());
-    let output = kubectl
+    kubectl
         .env_clear()
         .envs(env.clone())
         .env("PATH", &path)
-        .args(["__complete", "probe", "tab-"])
-        .output()
-        .unwrap();
+        .args(["__complete", "probe", "tab-"]);
+    let output = completed(|| kubectl.output().unwrap());
     assert_eq!(String::from_utf8_lossy(&output.stdout), "tab-one\ntab-two\n:4\n");
 
     // The call of bash with the script.
     let script = "source <(kubectl-probe completion bash); COMP_WORDS=(kubectl-probe tab-); COMP_CWORD=1; COMP_TYPE=9
         F=$(complete -p kubectl-probe | sed 's/.* -F \\([^ ]*\\) .*/\\1/'); $F kubectl-probe tab- kubectl-probe; printf '%s\\n' \"${COMPREPLY[@]}\"";
-    let output = Command::new("bash")
-        .env_clear()
-        .envs(env)
-        .env("PATH", &path)
-        .args(["-c", script])
-        .output()
-        .unwrap();
+    let mut bash = Command::new("bash");
+    bash.env_clear().envs(env).env("PATH", &path).args(["-c", script]);
+    let output = completed(|| bash.output().unwrap());
     assert_eq!(
         String::from_utf8_lossy(&output.stdout),
         "tab-one\ntab-two\n",

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use serde_json::{Value, json};
-use testsupport::Cluster;
+use testsupport::{Cluster, completed};
 
 use crate::{
     bench::{admin, connect_with, flags, kubeconfig, probe},
@@ -110,15 +110,14 @@ fn r42_no_credentials_are_sent_without_tls() {
             let path = config.display().to_string();
             let ran = probe(&[&["--kubeconfig", &path], flags.as_slice()].concat());
             let by_us = recorder.take();
-            let completion = probe(&[&["__complete", "--kubeconfig", &path], flags.as_slice(), &["x"]].concat());
+            let words: Vec<&str> = [&["__complete", "--kubeconfig", &path], flags.as_slice(), &["x"]].concat();
+            let completion = completed(|| probe(&words));
             assert_eq!((completion.code, completion.stderr.as_str()), (0, ""), "{completion:?}");
             let by_completion = recorder.take();
-            for sent in [&by_kubectl, &by_us, &by_completion] {
-                assert_eq!(sent.len(), 1, "{kind}: {sent:?}");
-                assert!(
-                    !SECRETS.iter().any(|secret| sent[0].contains(secret)),
-                    "{kind}: {sent:?}"
-                );
+            assert_eq!((by_kubectl.len(), by_us.len()), (1, 1), "{kind}: {ran:?}");
+            assert!(!by_completion.is_empty(), "{kind}: {completion:?}");
+            for sent in [by_kubectl, by_us, by_completion].concat() {
+                assert!(!SECRETS.iter().any(|secret| sent.contains(secret)), "{kind}: {sent:?}");
             }
             let cure = match server {
                 Some(server) if *server == bare => format!("; if the server supports TLS, use https://{bare}"),

@@ -7,7 +7,7 @@ use testsupport::{DEFAULT_TIMEOUT, Live, Node, wait_for};
 
 use super::silence::{Renewing, ago, past_its_grace, pod, removed, renew, silent, tainted, written};
 use crate::{
-    kit::{command, diagnosed, finalize, kubectl, run, saved},
+    kit::{command, diagnosed, finalize, kubectl, saved},
     scene::{Scene, alone, furnished},
 };
 
@@ -317,15 +317,8 @@ fn r40_nodes_that_have_stopped_reporting_are_offered() {
     let scene = Scene::new("r40-tab");
     let cluster = scene.cluster;
     silent(cluster, "r40-tab-off", 600);
-    let offered = |words: &[&str]| {
-        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_kubectl-finalize"));
-        command
-            .env_clear()
-            .envs(cluster.env())
-            .args([&["__complete", "ns", "r40-tab"], words].concat());
-        run(command).expect(0).stdout
-    };
-    assert_eq!(offered(&["--powered-off=r40-tab"]), "r40-tab-off\n:4\n");
-    assert_eq!(offered(&["--powered-off=live-"]), ":4\n");
+    let offered = |word: &str| crate::completion::offered(&scene, &["ns", "r40-tab", word]);
+    assert_eq!(offered("--powered-off=r40-tab"), ["r40-tab-off", ":4"]);
+    assert_eq!(offered("--powered-off=live-"), [":4"]);
     removed(cluster, &["r40-tab-off"]);
 }

@@ -83,7 +83,7 @@ pub use namespace::Ns;
 pub use node::{Node, condition};
 pub use older::with_older;
 pub use options::{Forward, Options};
-pub use pace::{stretched, stretched_flag, timed};
+pub use pace::{completed, stretched, stretched_flag, timed};
 pub use process::Server;
 pub use ran::Ran;
 pub use shape::{Shape, merge};

@@ -40,6 +40,19 @@ pub fn stretched_flag(arg: &str) -> String {
     }
 }
 
+/// The result of a shell completion that has not given up. After 2.5 s, completion silently offers no names. Only a run
+/// that took so long is repeated, so a quick wrong answer still fails its test.
+#[track_caller]
+pub fn completed<T>(mut complete: impl FnMut() -> T) -> T {
+    const PATIENCE: Duration = Duration::from_millis(2500);
+    let in_time: Option<T> = (0..5).find_map(|_| {
+        let began: Instant = Instant::now();
+        let result: T = complete();
+        (began.elapsed() < PATIENCE).then_some(result)
+    });
+    in_time.expect("completion has reached its time limit five times")
+}
+
 /// Starts the measurement, if it does not run yet.
 pub(crate) fn watch() {
     static BEGUN: Once = Once::new();
