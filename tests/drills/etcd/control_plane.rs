@@ -120,8 +120,8 @@ pub fn history(site: &Site) {
          mv manifests old; systemctl start kubelet");
     site.broken("api");
     recover(site)
-        .says("only it has /srv/etcd")
-        .says("only it has --event-ttl=2h");
+        .says("old/etcd.yaml, it has /srv/etcd\n")
+        .says("old/kube-apiserver.yaml, it has --event-ttl=2h\n");
     site.sh(
         "cp1",
         "pgrep -xa kube-apiserver | grep event-ttl; test ! -e /var/lib/etcd",

@@ -110,7 +110,9 @@ pub fn damaged_log(site: &Site) {
 }
 
 pub fn with_etcdutl(site: &Site) {
-    site.admin("etcd >/dev/null 2>&1 & until etcdctl put k v; do :; done; etcdctl snapshot save other.db; kill $!");
+    site.admin(
+        "etcd-3.5.5 >/dev/null 2>&1 & etcdctl --command-timeout=60s put k v; etcdctl snapshot save other.db; kill $!",
+    );
     site.etcd("recover --from=other.db")
         .expect(3)
         .says("a snapshot of another cluster");

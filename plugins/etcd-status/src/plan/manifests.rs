@@ -30,18 +30,17 @@ impl Planner<'_> {
                 .iter()
                 .filter(|other| !other.is_outdated() && other.settings() != chosen.settings())
             {
-                let only = |one: &Manifest, other: &Manifest| {
-                    Some(list(&one.settings() - &other.settings(), 5))
-                        .filter(|text| !text.is_empty())
-                        .unwrap_or("nothing".to_owned())
-                };
+                let differences = [("has", chosen, other), ("lacks", other, chosen)]
+                    .map(|(verb, one, two)| (verb, &one.settings() - &two.settings()))
+                    .into_iter()
+                    .filter(|(_, settings)| !settings.is_empty())
+                    .map(|(verb, settings)| format!("{verb} {}", list(settings, 5)));
                 self.plan.warnings.push(format!(
-                    "on node {}, {} was moved last and returns; only it has {}; only {} has {}",
+                    "on node {}, {} was moved last and returns; unlike {}, it {}",
                     node.name,
                     chosen.path,
-                    only(chosen, other),
                     other.path,
-                    only(other, chosen)
+                    Vec::from_iter(differences).join(", and ")
                 ));
             }
         }
