@@ -7,8 +7,8 @@ use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Options, 
 
 const HOSTS: usize = 20;
 const TIMES: usize = 5;
-/// C15 reports the missing kube-proxy.
-const COMMANDS: [&str; 3] = ["list", "doctor --skip=C15", "doctor --skip=C15 --probe"];
+/// C15 reports the missing kube-proxy, and C32 the missing DNS.
+const COMMANDS: [&str; 3] = ["list", "doctor --skip=C15,C32", "doctor --skip=C15,C32 --probe"];
 
 /// There is no kube-proxy and no DNS. One rule leads the Service to the sshd of the host.
 fn connect(hosts: &Hosts) {
