@@ -71,7 +71,15 @@ pub fn never_started(site: &Site) {
 
 /// kubeadm adds the member itself.
 pub fn new_node(site: &Site) {
-    site.evacuate("cp3 --reset --yes").expect(0);
+    // What a repair leaves, and a copy by hand.
+    site.sh("cp3", "cd /var/lib/etcd; rm -rf member-* /etc/kubernetes/kubectl-upkeep; mkdir -p member-before-1 /etc/kubernetes/kubectl-upkeep/1; cp member/snap/db .db");
+    site.evacuate("cp3 --reset --yes")
+        .expect(0)
+        .says("/var/lib/etcd/member-before-1")
+        .says("/var/lib/etcd/.db")
+        .says("/etc/kubernetes/kubectl-upkeep/1")
+        .says("empty /var/lib/etcd");
+    site.sh("cp3", "cd /var/lib/etcd; mv member-before-1 .db /root");
     let mut live = Live::start(site.command("etcd-status add cp3 10.77.0.13 --yes --timeout=10s"));
     live.wait_for("waiting until cp3 has joined");
     let join: String = site.sh("cp1", live.said().split('\'').nth(1).unwrap());

@@ -19,7 +19,8 @@ pub fn assert_reset(site: &Site, node: &str) {
     } else {
         "ctr -n k8s.io c ls -q"
     };
-    let files: &str = "find /etc/kubernetes /var/lib/kubelet /var/lib/etcd /etc/cni -type f || :";
+    // A reset keeps what the repairs of earlier drills have moved aside.
+    let files: &str = "find /etc/kubernetes /var/lib/kubelet /var/lib/etcd /etc/cni -type f ! -path '*/member-before-*' ! -path '*/kubectl-upkeep/*' || :";
     assert_eq!(
         site.sh(node, &format!("{files}; {containers}")),
         "/etc/kubernetes/audit.yaml\n/etc/cni/net.d/README\n"

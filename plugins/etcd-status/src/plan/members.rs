@@ -175,6 +175,7 @@ impl Planner<'_> {
                 "on a control plane node, as root: '{print}'; run its output on {}",
                 new.name
             ),
+            "kubeadm needs an empty data directory of etcd there: move old data to another folder".to_owned(),
             "to start etcd without kubeadm, first run add with --learner".to_owned(),
         ];
         self.push(

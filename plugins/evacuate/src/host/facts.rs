@@ -82,6 +82,8 @@ pub struct Machine {
     pub api_server_flags: BTreeMap<String, String>,
     pub etcd_folder: String,
     pub has_etcd_data: bool,
+    /// Paths of old data and keys of etcd, which a repair or a person has moved aside. A reset keeps them.
+    pub copies: Vec<String>,
     /// An etcd outside of pods.
     pub has_etcd_service: bool,
     /// The program that listens on port 10250.

@@ -38,6 +38,12 @@ impl Case<'_> {
         self.check_cluster(&mut next)?;
         if joins {
             self.check_join(machine, &mut next)?;
+        } else if !machine.copies.is_empty() {
+            next.warnings.push(format!(
+                "the reset keeps {}, which can contain Secrets or keys; before a kubeadm join as a control plane node, empty {}",
+                list(&machine.copies, 5),
+                machine.etcd_folder
+            ));
         }
         let has_traces = !machine.files.is_empty()
             || machine.containers > Some(0)

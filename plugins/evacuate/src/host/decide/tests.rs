@@ -120,6 +120,19 @@ fn a_single_control_plane_node_can_only_reboot() {
 }
 
 #[test]
+fn a_reset_names_the_copies_that_it_keeps() {
+    let mut scene: Scene = scene(3);
+    let warnings = |scene: &Scene| {
+        decide(scene, &kubeadm(), Operation::Reset, |case| {
+            case.next().unwrap().warnings.concat()
+        })
+    };
+    assert!(!warnings(&scene).contains("keeps"));
+    machine(&mut scene).copies = vec!["/data/etcd/member-before-1".to_owned()];
+    assert!(warnings(&scene).contains("the reset keeps /data/etcd/member-before-1,"));
+}
+
+#[test]
 fn unfit_machines_and_clusters_are_refused() {
     type Change = fn(&mut Machine, &mut Kubeadm);
     let cases: [(Operation, Change, &str); 16] = [

@@ -55,6 +55,7 @@ pub fn machine(output: &[u8]) -> Machine {
         api_server_flags: flags(&text("api-server")),
         etcd_folder: text("etcd-folder"),
         has_etcd_data: has("etcd-data"),
+        copies: lines("copies"),
         has_etcd_service: has("etcd-services"),
         port_user: text("port")
             .lines()

@@ -107,6 +107,7 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket
 	folder=$(etcd_folder 2>/dev/null)
 	show etcd-folder readlink -m "${folder:=/var/lib/etcd}"
 	show etcd-data ls -d "$folder/member"
+	show copies find -H "$folder" /etc/kubernetes/kubectl-upkeep -mindepth 1 -maxdepth 1 ! -name member ! -name lost+found
 }
 
 pause_images() {
