@@ -40,7 +40,7 @@ impl Case<'_> {
             self.check_join(machine, &mut next)?;
         } else if !machine.copies.is_empty() {
             next.warnings.push(format!(
-                "the reset keeps {}, which can contain Secrets or keys; before a kubeadm join as a control plane node, empty {}",
+                "the reset keeps {}, which can contain Secrets or keys; move them elsewhere, because a later kubeadm join --control-plane needs an empty {}",
                 list(&machine.copies, 5),
                 machine.etcd_folder
             ));
