@@ -130,6 +130,22 @@ fn a_cluster_shrinks_and_grows(release: &str) {
     assert_kept(&etcd, 4);
 }
 
+/// An old `kubeadm join` adds a voter before it runs, which takes the quorum of a single member for a moment.
+#[test]
+fn the_wait_for_a_new_member_outlasts_a_lost_quorum() {
+    let mut etcd: Etcd = healthy("etcd");
+    let url: String = etcd.peer_url(4);
+    let added: Ran = look(&etcd, &["add", "cp4", &url, "--learner", "--yes"]).expect(0);
+    let mut live: Live = Live::start(command(&etcd, &["add", "cp4", &url, "--yes"]));
+    live.wait_for("waiting until cp4 has started");
+    (2..=3).for_each(|member| etcd.member(member).server.stop());
+    live.wait_for("waiting for etcd");
+    (2..=3).for_each(|member| etcd.member(member).server.cont());
+    etcd.wait_leader();
+    start_as_printed(&mut etcd, "etcd", &added);
+    live.finish().expect(0).says("member/cp4 promoted");
+}
+
 /// etcd itself would accept each refused change.
 fn a_frozen_member_is_removed_first(release: &str) {
     let mut etcd = healthy(release);

@@ -20,6 +20,8 @@ pub struct Wait<'a> {
     line: Waiting<'a>,
     began: Instant,
     failing: Option<Instant>,
+    /// The user was asked to make a step, which can cause errors as one of this run does.
+    pub is_for_user: bool,
 }
 
 impl Wait<'_> {
@@ -43,7 +45,7 @@ impl Wait<'_> {
     /// This one, if no step can have caused it, or if it lasts.
     pub async fn retry(&mut self, subject: &str, error: Error) -> Result<()> {
         let since: Instant = *self.failing.get_or_insert_with(Instant::now);
-        if !self.run.has_begun() || since.elapsed() > SETTLING.min(self.run.step_timeout.0) {
+        if !(self.run.has_begun() || self.is_for_user) || since.elapsed() > SETTLING.min(self.run.step_timeout.0) {
             return Err(error);
         }
         let cause: String = error
@@ -65,6 +67,7 @@ impl Maintenance {
             line: Waiting::new(&self.ui, ""),
             began: Instant::now(),
             failing: None,
+            is_for_user: false,
         }
     }
 

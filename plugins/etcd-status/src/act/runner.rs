@@ -191,6 +191,7 @@ impl<'a> Runner<'a> {
                 }
             };
             if let Action::Wait { until, hints } = &step.action {
+                wait.is_for_user |= !hints.is_empty();
                 if announced.replace(step.clone()).as_ref() != Some(&step) {
                     hints.iter().for_each(|hint| self.ui.hint(hint));
                 }
