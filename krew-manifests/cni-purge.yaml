@@ -24,19 +24,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_linux_amd64.tar.gz
-    sha256: 678f722b0bbd892e3a67828633ffdea26af890b1b9a4ca3aa75cb89aa524a388
+    sha256: a05ac87e3039b2b862f39c5a5bc26dcc319bc0e8fd3149d51a9cea3512da6fcd
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_linux_arm64.tar.gz
-    sha256: fdd67bb80f73c2d3f97cbb50a8f2befb47d80ad60c05216a57957e206bcca295
+    sha256: 17a097986e01786055150732fb60fa7c06671d35257d204e91f6d398a2509894
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_windows_amd64.tar.gz
-    sha256: 445f843bc4320f17ba4b63523c5a02f408d617881ed7eea0a657afdfd80cce7e
+    sha256: 1f9133cb774dee0a521cc382b0a3ce0207298389e9bd78a8829466531ff2dc5f
     bin: kubectl-cni_purge.exe

@@ -27,19 +27,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_linux_amd64.tar.gz
-    sha256: 4420bb206cb3cfdab9780f4f963ddc9e2ddcaba9a926c4f9665ec5702c4c67c0
+    sha256: 5968c1719f9a699d352ce9d27f6d5ceed50f47f5a6d3a2b7f697c0a8ccb4fea5
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_linux_arm64.tar.gz
-    sha256: ba5d23c718aff6794741f5574111a8bd96d3e3e1fc4b797e7198de9fc313f954
+    sha256: 0946778be6aec7854808738908cb314c45650209e348036359bc59cc950a799b
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_windows_amd64.tar.gz
-    sha256: 11f31f7fed80e6898a09b42240bbf52f9f298a4225556b1e0f7be1593eaeddf9
+    sha256: 31444b7c75f053f2b3f3c366d4f6eb4db6fe6f9b0ebfbc68438b060ac8db4ec5
     bin: kubectl-etcd_status.exe

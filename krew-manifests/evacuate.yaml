@@ -25,19 +25,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_linux_amd64.tar.gz
-    sha256: 01e28a17b5490eb04e50340c8b573d081f3e8f61faf9000877164a5d729f86ef
+    sha256: cb2b41b05fdea2c7baeb5a4de8e78f68c416cf0343751c6b6c47d0a4c23e4640
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_linux_arm64.tar.gz
-    sha256: 202f5214de92b6ea39d74a8c40f172ed1eba5920aeae9b5b23c93f476cc5cbee
+    sha256: 17bd4a0b87d4ef78f9eac1eb39a1a9ab3b4ca4d3d4d1e8f51560a3ed787d0bf1
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_windows_amd64.tar.gz
-    sha256: 256476f4af594d76483709408acd2e442469c2842c694064f0cbe04fed6a8839
+    sha256: 9b8d37eee66e959b69b6abbe7e8c032cafa3d4eddb897075842e50b65fcfcf34
     bin: kubectl-evacuate.exe

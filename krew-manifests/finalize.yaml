@@ -21,19 +21,19 @@ spec:
         os: linux
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_linux_amd64.tar.gz
-    sha256: a3cc6e8f8fea72188c77396ad83990bd39a8cf0c43fd571aa91be53660110dd3
+    sha256: 2d0f61a4f625fbe8698291293b32f69dd7f8667e5e52d56ee2f32706216f59d7
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_linux_arm64.tar.gz
-    sha256: 2daeee5a08473049e36e226577493b92d84cef5c0cc23618016494927bd7f7c5
+    sha256: 3861d67f6f148f6ac7268f0432e2c53e81699ade3bec427f2f126069a933fd84
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
     uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_windows_amd64.tar.gz
-    sha256: 183172259b23288ed8f5c723b8d3add09bd94d0e5aaa979b3ce416f7a5bbdf9d
+    sha256: 4a596c5669df738e61d99921de328d050e982afb3af45ebbe54536e52fc122bc
     bin: kubectl-finalize.exe
