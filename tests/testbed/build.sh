@@ -107,9 +107,10 @@ die() {
 	exit 1
 }
 
-hash_of() { # folder, flags, tags
+hash_of() { # folder, flags, tags, package
 	{
 		cat "$here/$1/go.mod" "$here/$1/go.sum"
+		[[ $4 != ./* ]] || cat "$here/$1/$4"/*.go
 		printf '%s\n' "$2" "CGO_ENABLED=0 -trimpath" ${3:+"$3"}
 	} | sha256sum | cut -c1-16
 }
@@ -372,7 +373,7 @@ missing=()
 for program in "${programs[@]}"; do
 	IFS='|' read -r name folder package flags wanted tags <<<"$program"
 	is_chosen "$name" || continue
-	target=$store/$name-$(hash_of "$folder" "$flags" "$tags")/$name
+	target=$store/$name-$(hash_of "$folder" "$flags" "$tags" "$package")/$name
 	if [ -n "${KUBE:-}" ] && [[ $folder == kubernetes && " $control_plane " == *" $name "* ]]; then
 		found=$(downloaded "$name" "$KUBE") || die "cannot get Kubernetes $KUBE from conda-forge" \
 			"this needs micromamba or conda; 'micromamba search -c conda-forge kubernetes-server' lists the releases" \

@@ -56,7 +56,13 @@ echo "nameserver 127.0.0.1" >/etc/resolv.conf
 # The kubelet does not start without the messages of the kernel.
 mknod -m 600 /dev/kmsg c 1 11
 # Several kubelets exceed the default. This limit applies to the whole machine.
-[ "$(cat /proc/sys/fs/inotify/max_user_instances)" -ge 2048 ] || echo 2048 >/proc/sys/fs/inotify/max_user_instances
+[ "$(cat /proc/sys/fs/inotify/max_user_instances)" -ge 2048 ] ||
+	unshare --mount-proc sh -c 'echo 2048 >/proc/sys/fs/inotify/max_user_instances'
+# The kubelet exits if it cannot set these, so files stand for them.
+for setting in vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops kernel/keys/root_maxkeys kernel/keys/root_maxbytes; do
+	echo 0 >"/run/${setting##*/}"
+	mount --bind "/run/${setting##*/}" "/proc/sys/$setting"
+done
 
 # The only image, for sandboxes and for pods. There is no registry.
 pause=docker.io/library/pause:latest

@@ -23,6 +23,10 @@ IP
 hostname "$name"
 
 mount -t proc proc "$root/proc"
+# Only the settings of the network belong to a host. The others would change this machine.
+mount --bind -o ro "$root/proc/sys" "$root/proc/sys"
+mount --bind "$root/proc/sys/net" "$root/proc/sys/net"
+mount -o remount,bind,rw "$root/proc/sys/net"
 mount -t sysfs -o ro sysfs "$root/sys"
 mount -t tmpfs -o mode=755,size=1m tmpfs "$root/dev"
 while read -r node major minor; do

@@ -76,7 +76,7 @@ init_config() {
 		kind: KubeletConfiguration
 		$(by_age 'failCgroupV1: false' '')
 		failSwapOn: false
-		cgroupDriver: cgroupfs
+		cgroupDriver: $(by_age systemd cgroupfs)
 		enforceNodeAllocatable: []
 		$(by_age 'localStorageCapacityIsolation: false' 'featureGates: {LocalStorageCapacityIsolation: false}')
 		# The disk is that of this machine, and no image can be pulled again.
@@ -109,7 +109,7 @@ join_config() { # name
 boot() { # name
 	host on "$1"
 	for _ in {1..900}; do
-		! host exec "$1" test -s /run/site.state 2>/dev/null || return 0
+		! host exec "$1" test -s /run/site.pid 2>/dev/null || return 0
 		sleep 0.1
 	done
 	die "the container runtime of $1 did not start"
@@ -195,6 +195,11 @@ inside() {
 	ip link set br0 up
 	[ ! -e /proc/sys/net/bridge/bridge-nf-call-iptables ] || echo 0 >/proc/sys/net/bridge/bridge-nf-call-iptables
 	chroot "$IMAGE/root" /usr/sbin/haproxy -db -f /etc/haproxy/testbed.cfg >"$BED/logs/haproxy.log" 2>&1 &
+	# The world outside of the cluster: a name server, and the web server outside.test behind the default route.
+	ip address add 192.0.2.80/32 dev lo
+	"$BIN/coredns" -conf "$here/files/Corefile" >"$BED/logs/dns.log" 2>&1 &
+	seq 2000 | install -D /dev/stdin "$BED/outside/index.html"
+	"$IMAGE/root/usr/bin/busybox" httpd -f -p 192.0.2.80:80 -h "$BED/outside" &
 	: >"$BED/inside"
 	trap : CHLD
 	while :; do

@@ -11,7 +11,7 @@ store=$2
 cluster=$3
 # The documentation of kubeadm uses haproxy in front of several API servers. Here it runs outside of the hosts.
 packages=systemd,systemd-sysv,dbus,openssh-server,iptables,conntrack,socat,ethtool,iproute2,iputils-ping,kmod,procps
-packages+=,ca-certificates,haproxy,curl,sudo,busybox-static
+packages+=,ca-certificates,haproxy,curl,sudo,busybox-static,locales,firewalld,keepalived
 if [ "$cluster" = new ]; then
 	packages+=,ipset,nftables
 	kube=$bin backend=nft network=calico
@@ -62,7 +62,8 @@ install_debian() {
 	say "installing Debian for the hosts of the kubeadm cluster"
 	unshare --mount mmdebstrap --variant=essential --include="$packages" --dpkgopt=force-unsafe-io \
 		--dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' \
-		--dpkgopt='path-exclude=/usr/share/locale/*' "$release" "$root" "$mirror" >"$part/mmdebstrap.log" 2>&1 ||
+		--dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-include=/usr/share/locale/zh_CN/*' \
+		"$release" "$root" "$mirror" >"$part/mmdebstrap.log" 2>&1 ||
 		{ tail -20 "$part/mmdebstrap.log" >&2 && die "mmdebstrap failed"; }
 }
 
@@ -73,13 +74,37 @@ make_root() {
 	cp -a "$debian" "$root"
 }
 
+kubeadm_drop_in() { # the folder of units, the file of extra arguments
+	sed "s|@EXTRA@|$2|" "$here/files/10-kubeadm.conf" | install -Dm 644 /dev/stdin "$root$1/kubelet.service.d/10-kubeadm.conf"
+	echo KUBELET_EXTRA_ARGS= | install -Dm 644 /dev/stdin "$root$2"
+}
+
+# Each login has variables and a strict umask, also behind sudo. Nothing listens at the address of the proxy.
+configure_login() {
+	chroot "$root" localedef -i zh_CN -f UTF-8 zh_CN.UTF-8
+	cp "$here/files/environment" "$root/etc/"
+	printf 'UsePAM no\nUseDNS no\nSetEnv %s\n' "$(xargs <"$here/files/environment")" >"$root/etc/ssh/sshd_config.d/testbed.conf"
+	printf '[Service]\nUMask=0077\n' | install -Dm 644 /dev/stdin "$root/etc/systemd/system/ssh.service.d/umask.conf"
+	chroot "$root" ssh-keygen -q -t ed25519 -N '' -C operator -f /root/ssh-key
+	mv "$root/root/ssh-key" "$part/ssh-key"
+	chroot "$root" useradd --create-home --password '*' ops
+	printf 'Defaults env_file=/etc/environment\nops ALL=(ALL) NOPASSWD: ALL\n' >"$root/etc/sudoers.d/ops"
+	install -Dm 644 "$root/root/ssh-key.pub" "$root/home/ops/.ssh/authorized_keys"
+	[ "$cluster" = new ] || install -Dm 600 "$root/root/ssh-key.pub" "$root/root/.ssh/authorized_keys"
+}
+
 configure_new() {
+	kubeadm_drop_in /usr/lib/systemd/system /etc/default/kubelet
 	sed "s|@PAUSE@|$(image_of pause)|" "$here/files/containerd.toml" >"$root/etc/containerd/config.toml"
 	cp "$here/files/containerd.service" "$root/lib/systemd/system/"
 }
 
 configure_old() {
 	local name
+	kubeadm_drop_in /etc/systemd/system /etc/sysconfig/kubelet
+	ln -sf bash "$root/usr/bin/sh"
+	# As on CentOS 7.
+	sed -i 's/^FirewallBackend=.*/FirewallBackend=iptables/' "$root/etc/firewalld/firewalld.conf"
 	for name in iptables ip6tables; do chroot "$root" update-alternatives --quiet --set $name /usr/sbin/$name-legacy; done
 	echo '{"exec-opts": ["native.cgroupdriver=cgroupfs"], "storage-driver": "overlay2"}' >"$root/etc/docker/daemon.json"
 	# As in Docker's own package of containerd.
@@ -106,8 +131,11 @@ configure_root() {
 	for unit in containerd kubelet ssh site; do
 		ln -sf "/lib/systemd/system/$unit.service" "$wants/"
 	done
+	# Drills start them.
+	chroot "$root" systemctl --quiet disable firewalld keepalived 2>/dev/null
+	echo 'net.ipv4.ip_forward = 1' >"$root/etc/sysctl.d/k8s.conf"
 	# Disables units for real machines: devices, consoles, clocks. Also timers that would run during a test.
-	for unit in systemd-{sysctl,modules-load,udevd,remount-fs,timesyncd,networkd,resolved,logind,random-seed}.service \
+	for unit in systemd-{modules-load,udevd,remount-fs,timesyncd,networkd,resolved,logind,random-seed}.service \
 		dev-hugepages.mount dev-mqueue.mount sys-{kernel-debug,kernel-tracing,kernel-config,fs-fuse-connections}.mount \
 		proc-sys-fs-binfmt_misc.automount getty.target console-getty.service {haproxy,docker-registry}.service \
 		{apt-daily,apt-daily-upgrade,fstrim,e2scrub_all,dpkg-db-backup}.timer; do
@@ -120,15 +148,9 @@ configure_root() {
 	: >"$root/etc/fstab"
 	: >"$root/etc/machine-id"
 	rm -f "$root/var/lib/dbus/machine-id"
-	# No name server: otherwise kubeadm would search a registry for images, and wait.
-	echo "nameserver 127.0.0.1" >"$root/etc/resolv.conf"
-	chroot "$root" ssh-keygen -q -t ed25519 -N '' -C operator -f /root/ssh-key
-	mv "$root/root/ssh-key" "$part/ssh-key"
-	chroot "$root" useradd --create-home --password '*' ops
-	echo 'ops ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/ops"
-	install -D -m 644 "$root/root/ssh-key.pub" "$root/home/ops/.ssh/authorized_keys"
+	echo "nameserver 10.77.0.1" >"$root/etc/resolv.conf"
 	printf '%s\n' '127.0.0.1 localhost' 10.77.0.{'11 cp1','12 cp2','13 cp3','21 w1','22 w2'} >"$root/etc/hosts"
-	printf 'UsePAM no\nUseDNS no\n' >"$root/etc/ssh/sshd_config.d/testbed.conf"
+	configure_login
 }
 
 image_of() { # etcd; prints the image name that kubeadm uses

@@ -64,15 +64,19 @@ mount -t tmpfs -o mode=755 tmpfs "$root/run"
 mkdir "$root/run/lock"
 mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
 
+# Only the settings of the network belong to a host. The others would change this machine.
+for folder in proc/sys sys/module sys/kernel; do mount --bind -o ro "$root/$folder" "$root/$folder"; done
+mount --bind "$root/proc/sys/net" "$root/proc/sys/net"
+mount -o remount,bind,rw "$root/proc/sys/net"
 # The kernel's own boot ID is that of this machine, and stays the same.
 cat /proc/sys/kernel/random/uuid >"$root/run/boot-id"
 mount --bind "$root/run/boot-id" "$root/proc/sys/kernel/random/boot_id"
 # Writing to this file would restart this machine.
 [ ! -e "$root/proc/sysrq-trigger" ] || mount --bind /dev/null "$root/proc/sysrq-trigger"
-# The kubelet would set these for the whole machine.
-for setting in vm/overcommit_memory kernel/panic kernel/panic_on_oops; do
-	echo 0 >"$root/run/${setting#*/}"
-	mount --bind "$root/run/${setting#*/}" "$root/proc/sys/$setting"
+# The kubelet exits if it cannot set these, so files stand for them.
+for setting in vm/{overcommit_memory,panic_on_oom} kernel/{panic,panic_on_oops,keys/root_maxkeys,keys/root_maxbytes}; do
+	echo 0 >"$root/run/${setting##*/}"
+	mount --bind "$root/run/${setting##*/}" "$root/proc/sys/$setting"
 done
 
 hostname "$name"
@@ -82,7 +86,6 @@ ip address add "$address/24" dev eth0
 # A network card keeps its address. With a new one, the other hosts would not find this host for seconds after each boot.
 ip link set eth0 address "02:00:00:00:00:${address##*.}" up
 ip route add default via 10.77.0.1
-echo 1 >/proc/sys/net/ipv4/ip_forward
 
 cd "$root"
 mkdir -p mnt/old

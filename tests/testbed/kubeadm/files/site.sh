@@ -1,22 +1,24 @@
 #!/bin/bash
 # What a host has besides Kubernetes. No plugin may change it.
 #
-#   site.sh start | check
+#   site.sh start | state
 set -eu
 
 state() {
 	iptables-save | grep -E '^-A.*(SITE|KUBE-MINE|DOCKER|172\.17\.|192\.0\.2\.7)' | sort
 	ip route show 198.51.100.0/24
 	ls -d /sys/class/net/site0 /etc/cni/net.d
-	pgrep -fx '/busybox sleep 99d'
-	md5sum --check /srv/site.md5
+	pgrep -fx '/busybox sleep 99d' | cmp -s - /run/site.pid && echo 'the container runs since the boot'
+	md5sum /etc/kubernetes/audit.yaml /etc/cni/net.d/README
 }
 
-[ "$1" = start ] || exec diff /run/site.state <(state || :)
-if [ ! -e /srv/site.md5 ]; then
+if [ "$1" = state ]; then
+	state || :
+	exit
+fi
+if [ ! -e /opt/site ]; then
 	install -Dt /opt/site /bin/busybox
 	echo mine | tee /etc/kubernetes/audit.yaml >/etc/cni/net.d/README
-	md5sum /etc/kubernetes/audit.yaml /etc/cni/net.d/README >/srv/site.md5
 fi
 for chain in SITE KUBE-MINE; do
 	iptables -w -N $chain
@@ -32,5 +34,4 @@ else
 	ctr -n site containers rm site || :
 	ctr -n site run -d --null-io --rootfs /opt/site site /busybox sleep 99d
 fi
-until pgrep -fx '/busybox sleep 99d'; do sleep 0.1; done
-state >/run/site.state
+until pgrep -fx '/busybox sleep 99d' >/run/site.pid; do sleep 0.1; done
