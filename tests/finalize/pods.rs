@@ -20,7 +20,6 @@ fn stranded(scene: &Scene) -> String {
 
 #[test]
 fn s04_a_pod_whose_kubelet_is_silent() {
-    testsupport::needs!(28, "the out-of-service taint");
     let scene = Scene::new("s04");
     scene.config_map("untouched", &[]);
     let node = stranded(&scene);

@@ -211,7 +211,6 @@ fn rights_to_change_what_may_not_be_listed() {
       hint: check the control plane and its network first, or re-run without --powered-off
     --- exit Some(3)
     "#);
-    testsupport::needs!(28, "the out-of-service taint");
     rules.push(Rule::allow("list", "nodes"));
     let ran = pod("unlisted-user", &rules).expect(0);
     assert_steps!(ran, @"

@@ -190,7 +190,6 @@ fn the_only_worker_fails() {
     run(&["pod/p", "--powered-off"])
         .expect(3)
         .says("--powered-off=w --confirm-off=w'");
-    testsupport::needs!(28, "the out-of-service taint");
     let mut plan = run(&["pod/p", "--powered-off", "--confirm-off=w", "--plan-out=/dev/stdout"])
         .expect(0)
         .json();

@@ -1,7 +1,7 @@
 //! The cause behind a cause, or behind a step.
 
 use serde_json::{Value, json};
-use testsupport::{Cluster, DEFAULT_TIMEOUT, Options, Shape, needs, wait_for};
+use testsupport::{Cluster, DEFAULT_TIMEOUT, Options, Shape, wait_for};
 
 use super::silence::{pod, silent, tainted};
 use crate::{
@@ -62,7 +62,6 @@ fn a_volume_waits_for_its_attachment() {
 
 #[test]
 fn a_dead_webhook_blocks_the_taint() {
-    needs!(28, "the out-of-service taint");
     let cluster = Cluster::start(Options {
         scheduler: false,
         ..Options::default()

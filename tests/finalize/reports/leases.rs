@@ -3,7 +3,7 @@
 use std::{thread::sleep, time::Duration};
 
 use serde_json::json;
-use testsupport::{Cluster, Live, Options, kube_minor, needs};
+use testsupport::{Cluster, Live, Options};
 
 use super::silence::{pod, removed, renew, silent, written};
 use crate::{
@@ -46,13 +46,11 @@ fn assert_spared(meanwhile: impl Fn(&testsupport::Link)) {
 
 #[test]
 fn a_lease_that_has_left_the_watch_cache() {
-    needs!(28, "the out-of-service taint");
     assert_spared(|_| sleep(Duration::from_secs(4)));
 }
 
 #[test]
 fn the_time_without_an_api_server_does_not_count() {
-    needs!(28, "the out-of-service taint");
     assert_spared(|link| {
         link.cut();
         sleep(Duration::from_secs(9));
@@ -62,19 +60,16 @@ fn the_time_without_an_api_server_does_not_count() {
 }
 
 #[test]
-fn without_the_taint_the_flag_is_refused_and_evacuate_does_the_job() {
+fn the_flag_also_works_on_a_server_without_the_taint() {
     let scene = Scene::new("no-taint");
     let cluster = scene.cluster;
     silent(cluster, "no-taint-node", 600);
     scene.create(pod("no-taint", "p", "no-taint-node", 1, json!({})));
     cluster.delete("v1/Pod", "no-taint", "p");
-    let mut ran = finalize(
+    let ran = finalize(
         cluster,
         &["pod/p", "-n", "no-taint", "--force-up-to=repair", "--powered-off"],
     );
-    if kube_minor() < 28 {
-        ran = cluster.paste(&ran.expect(3).printed("kubectl evacuate"));
-    }
     ran.expect(0);
     assert_eq!(cluster.get("v1/Pod", "no-taint", "p"), None);
     removed(cluster, &["no-taint-node"]);

@@ -32,12 +32,7 @@ const SENTENCES: [(u32, &str, &str); 8] = [
         r"(machine\sis powered off, evacuate) removes (\d+ pods?) by deletion with grace period 0",
         "$1 uses the taint node.kubernetes.io/out-of-service to remove $2, and then removes the taint",
     ),
-    (
-        28,
-        r"by hand     \[loses data\] if the machine is powered off, .* 'kubectl evacuate (\S+)-node --powered-off --force'.*",
-        "repair      [loses data] taint node/$1-node as out of service until the run ends, which force-deletes its 1 pod in 1 \
-         namespace ($1) and detaches its volumes; only if its machine is confirmed to be powered off (--powered-off=$1-node)",
-    ),
+    (28, r"(detaches its volumes) after six minutes", "$1"),
 ];
 
 /// These filters, and those for the release of the servers.

@@ -21,6 +21,16 @@ impl Actions<'_> {
         self.made(self.send(built(request)).await)
     }
 
+    /// Without a grace period, the API server does not wait for the kubelet.
+    pub(super) async fn force_delete(&self, pod: &Key, uid: &str, dry_run: bool) -> Made {
+        let path = Requests::new(of_kind(&self.kind(pod)?, pod.namespace.as_deref()));
+        let options = deletion::bound_to(uid, dry_run).grace_period(0);
+        self.made(
+            self.send(built(path.delete(&segment(&pod.name).to_string(), &options)))
+                .await,
+        )
+    }
+
     pub(super) async fn evict(&self, pod: &Key, uid: &str, dry_run: bool) -> Made {
         let namespace = pod.namespace.as_deref().unwrap_or_default();
         let options = deletion::bound_to(uid, dry_run);

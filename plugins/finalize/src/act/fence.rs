@@ -62,7 +62,10 @@ impl Actions<'_> {
         let taint = json!({"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"});
         let taints = seen.node["spec"]["taints"].as_array();
         if taints.is_some_and(|all| all.iter().any(|t| t["key"] == OUT_OF_SERVICE)) {
-            return Ok(());
+            if self.ignores_taint && !dry_run {
+                self.save_pods_on(node).await?;
+            }
+            return self.force_pods_off(&fence, dry_run).await;
         }
         // The kubelet may have reported since the node was read.
         let version = &seen.node["metadata"]["resourceVersion"];
@@ -80,10 +83,43 @@ impl Actions<'_> {
         // From now on the run checks the node: the taint may be there even if the answer to the request is lost.
         if !dry_run {
             self.save_pods_on(node).await?;
-            self.fences.0.borrow_mut().push(fence);
+            self.fences.0.borrow_mut().push(fence.clone());
         }
         let key = Key::cluster("", "nodes", node);
-        self.patch_object(&key, &seen.node, operations, dry_run).await
+        self.patch_object(&key, &seen.node, operations, dry_run).await?;
+        self.force_pods_off(&fence, dry_run).await
+    }
+
+    /// Does the work of the taint on a server that ignores it. It checks the kubelet again before each pod.
+    async fn force_pods_off(&self, fence: &Fence, dry_run: bool) -> Made {
+        if !self.ignores_taint {
+            return Ok(());
+        }
+        let failed = |why: &str| Error::failed(format!("cannot force-delete the pods of node/{}: {why}", fence.node));
+        let listed = self.reader().answer(&Query::PodsOn(fence.node.clone())).await;
+        let Reply::Pods(pods) = listed.map_err(|failure| failed(&failure.message))? else {
+            return Err(failed("the API server does not list them").into());
+        };
+        for pod in pods.iter().filter(|pod| pod.is_forced_off()).map(|pod| &pod.object) {
+            let seen = self
+                .check(fence, false)
+                .await
+                .map_err(|failure| failed(&failure.message))?;
+            if let Some(why) = seen.ok_or_else(|| failed("it no longer exists"))?.doubt {
+                return Err(failed(&why).into());
+            }
+            let key = Key::namespaced("", "pods", pod.namespace.as_deref().unwrap_or_default(), &pod.name);
+            match self.force_delete(&key, &pod.uid, dry_run).await {
+                // The pod has left, or another one has its name.
+                Err(error)
+                    if error
+                        .failure
+                        .as_ref()
+                        .is_some_and(|failure| matches!(failure.code, 404 | 409)) => {}
+                made => made?,
+            }
+        }
+        Ok(())
     }
 
     /// Saves the pods that the taint forces off and no controller starts again. If that fails the node is not tainted.

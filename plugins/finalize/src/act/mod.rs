@@ -51,6 +51,8 @@ pub struct Actions<'a> {
     pub run: Identity,
     /// Nodes that this run has tainted as out of service.
     pub fences: Fences,
+    /// Whether the server is too old to remove the pods of such a node itself.
+    pub ignores_taint: bool,
     /// `--confirm-off`.
     pub confirmed_off: &'a [String],
     /// How far the API server's clock is ahead of this machine's.

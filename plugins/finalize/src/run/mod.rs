@@ -103,6 +103,7 @@ impl<'a> Run<'a> {
             target: self.target.id(),
             run: Identity::current(),
             fences: Fences::default(),
+            ignores_taint: upkeep::client::Feature::OutOfServiceTaint.is_missing(self.context.release),
             confirmed_off: &self.context.options.confirmed_off,
             skew: self.context.skew,
             user: OnceLock::new(),

@@ -11,7 +11,7 @@ use upkeep::{
     client::Feature,
     node::{self, Doubt, LEASE_NAMESPACE, Ready},
     report::{Finding, ObjRef},
-    ui::{command, list, plural},
+    ui::{list, plural},
 };
 
 use crate::{
@@ -114,35 +114,8 @@ pub fn remedies(lookup: &Lookup<'_>, name: &str, kubelet: &Kubelet) -> Answered<
             back(),
             by_hand(format!("cannot taint node/{name} as out of service: {doubt}")),
         ],
-        Kubelet::Stopped { .. } if ignores_taint(lookup) => {
-            vec![back(), by_hand(evacuate(lookup, name)?).risk(Risk::Data)]
-        }
         Kubelet::Stopped { uid, renewed, .. } => vec![back(), taint(lookup, name, uid, *renewed)?],
     })
-}
-
-/// An unknown release counts as a new one.
-fn ignores_taint(lookup: &Lookup<'_>) -> bool {
-    Feature::OutOfServiceTaint.is_missing(lookup.facts.release)
-}
-
-/// Without the taint, evacuate deletes the pods one by one, after the same checks of the kubelet.
-fn evacuate(lookup: &Lookup<'_>, name: &str) -> Answered<String> {
-    let pods = lookup.pods_on(name)?.unwrap_or_default();
-    let any = |test: fn(&Pod) -> bool| pods.iter().any(|pod| !pod.finished && test(pod));
-    let confirmed = format!("--confirm-off={}", lookup.facts.confirmed_off.join(","));
-    let flags = [
-        (!lookup.facts.confirmed_off.is_empty()).then_some(confirmed.as_str()),
-        any(|pod| !pod.object.owners.iter().any(|owner| owner.controller)).then_some("--force"),
-        any(|pod| pod.has_empty_dir).then_some("--delete-emptydir-data"),
-    ];
-    let line = command(
-        "kubectl evacuate",
-        [name, "--powered-off"].into_iter().chain(flags.into_iter().flatten()),
-    );
-    Ok(format!(
-        "if the machine is powered off, force-delete its pods in all namespaces with '{line}'; its volumes detach six minutes later"
-    ))
 }
 
 /// The taint force-deletes every pod of the node, in all namespaces.
@@ -181,8 +154,13 @@ fn taint(lookup: &Lookup<'_>, name: &str, uid: &str, renewed: Option<Timestamp>)
             list(lost, NAMED)
         ),
     };
+    let delay: &str = if Feature::OutOfServiceTaint.is_missing(lookup.facts.release) {
+        " after six minutes"
+    } else {
+        ""
+    };
     let text = format!(
-        "taint node/{name} as out of service until the run ends, which {forced}detaches its volumes{lost}; only \
+        "taint node/{name} as out of service until the run ends, which {forced}detaches its volumes{delay}{lost}; only \
          if its machine is confirmed to be powered off (--powered-off={name})"
     );
     let fix = Fix::TaintOutOfService {
@@ -202,7 +180,6 @@ fn named(pod: &Pod) -> String {
 pub fn powered_off(lookup: &Lookup<'_>, draft: &mut Draft) {
     for name in &lookup.facts.powered_off {
         let Ok(kubelet) = kubelet(lookup, name) else { continue };
-        let instead: String;
         let (id, evidence, hint) = match kubelet {
             Kubelet::Missing => (
                 "no-such-node",
@@ -226,15 +203,6 @@ pub fn powered_off(lookup: &Lookup<'_>, draft: &mut Draft) {
                 format!("cannot taint node/{name} as out of service: {doubt}"),
                 "check the control plane and its network first, or re-run without --powered-off",
             ),
-            Kubelet::Stopped { doubt: None, .. } if ignores_taint(lookup) => {
-                instead = evacuate(lookup, name).unwrap_or_default();
-                let since = Feature::OutOfServiceTaint.since();
-                (
-                    "fence-unsupported",
-                    format!("--powered-off needs the out-of-service taint of Kubernetes {since}"),
-                    instead.as_str(),
-                )
-            }
             Kubelet::Stopped { doubt: None, .. } => continue,
         };
         draft.notes.push(
@@ -253,7 +221,7 @@ mod tests {
     use crate::diagnose::testing::{Cluster, check, deleting, node};
 
     #[test]
-    fn only_servers_that_know_the_taint_get_it() {
+    fn each_release_has_the_step() {
         let server = |release: Option<Minor>| {
             let mut pod = deleting("web", &[], json!({"spec": {"nodeName": "n1", "containers": []}}));
             pod["metadata"]["deletionGracePeriodSeconds"] = json!(30);
@@ -261,10 +229,10 @@ mod tests {
             cluster.facts.release = release;
             cluster.with_all([node("n1", 600), node("n2", 0), node("n3", 0)])
         };
-        let (by_hand, taint) = ("silent-kubelet (Dead)", "silent-kubelet (Dead): TaintOutOfService");
+        let taint = "silent-kubelet (Dead): TaintOutOfService";
         check([
-            ("old", server(Some(Minor::of(1, 25))), &[by_hand]),
-            ("beta", server(Some(Minor::of(1, 27))), &[by_hand]),
+            ("old", server(Some(Minor::of(1, 25))), &[taint]),
+            ("beta", server(Some(Minor::of(1, 27))), &[taint]),
             ("new", server(Some(Minor::of(1, 28))), &[taint]),
             ("unknown", server(None), &[taint]),
         ]);
