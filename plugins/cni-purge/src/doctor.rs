@@ -85,7 +85,7 @@ impl Doctor<'_> {
     }
 
     /// Each of `fresh` starts a new pod. `--only` chooses repairs, but does not turn off their proof.
-    pub async fn probe(&self, access: &Access, fresh: &[&str]) -> Result<Report> {
+    pub async fn probe(&self, access: &Access, fresh: &[&str], starts_pods: bool) -> Result<Report> {
         let is_proof = |id: &str| {
             self.cli.fix && id == Kind::PodToPod.check() && !self.cli.skip.iter().any(|skipped| skipped == id)
         };
@@ -104,6 +104,7 @@ impl Doctor<'_> {
             kinds: &kinds,
             nodes: &nodes,
             fresh,
+            starts_pods,
         }
         .run()
         .await
@@ -124,7 +125,7 @@ impl Doctor<'_> {
         } = diagnosis;
         let mut extras = Extras { repairs, packets: None };
         if self.cli.probe && proof.is_none() {
-            proof = Some(self.probe(access, &[]).await?);
+            proof = Some(self.probe(access, &[], true).await?);
         }
         if let Some(report) = proof {
             findings.extend(report.findings);

@@ -12,11 +12,24 @@ use kube::{
 use serde_json::{from_value, json};
 
 use super::{NodePods, Role, SYSTEM, manifest};
-use crate::{Error, Result, ui::human_duration};
+use crate::{Error, Result, access::Right, ui::human_duration};
 
 const OTHER_IMAGE: &str = "add --node-image with an image that is on the node, such as its pause image";
 
 impl NodePods {
+    /// Whether the roles of the user allow [`Self::start`].
+    ///
+    /// # Errors
+    /// The API server does not answer.
+    pub async fn is_allowed(&self) -> Result<bool> {
+        let rights = [("", "pods"), ("batch", "jobs")].map(|(group, resource)| Right {
+            namespace: Some(self.namespace.clone()),
+            ..Right::new("create", group, resource, "")
+        });
+        let missing = self.connection.lacks(rights).await;
+        Ok(missing.map_err(|error| self.explain(&error))?.is_empty())
+    }
+
     /// Returns the pod when it runs. The cluster deletes it after `lifetime`.
     ///
     /// # Errors

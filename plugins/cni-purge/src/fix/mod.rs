@@ -25,6 +25,8 @@ struct Fixer<'a> {
     changer: Permitted<'a>,
     /// How many important facts were unread before the repairs.
     gaps: usize,
+    /// Whether the roles of the user allow temporary pods.
+    starts_pods: bool,
 }
 
 pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> Result<Exit> {
@@ -48,8 +50,12 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
             doctor,
             changer,
             gaps: diagnosis.gaps().count(),
+            starts_pods: match &access.pods {
+                Some(pods) => pods.is_allowed().await?,
+                None => false,
+            },
         };
-        let mut traffic = doctor.probe(access, &[]).await?;
+        let mut traffic = fixer.probe(access, &[]).await?;
         for (repair, row) in repairs.iter().zip(&mut rows).filter(|(_, row)| row.state == "planned") {
             row.state = Box::pin(fixer.repair(access, repair, &mut traffic)).await;
             fixer.changer.ui.data(&format!("{} {}", repair.id, row.state));

@@ -17,13 +17,19 @@ use crate::{
 pub const SETTLING: Duration = Duration::from_secs(60);
 
 impl Fixer<'_> {
+    /// Each of `fresh` starts a new pod, if the user may create one.
+    pub(super) async fn probe(&self, access: &Access, fresh: &[&str]) -> Result<Report> {
+        let fresh: &[&str] = if self.starts_pods { fresh } else { &[] };
+        self.doctor.probe(access, fresh, self.starts_pods).await
+    }
+
     /// Fails if a path that has worked before does not come back.
     pub(super) async fn keeps(&self, access: &Access, before: &mut Report) -> Result<()> {
         *before = self
             .changer
             .permit
             .patiently("the traffic of pods", async || {
-                let now: Report = self.doctor.probe(access, &[]).await?;
+                let now: Report = self.probe(access, &[]).await?;
                 let has_worked = |sent: &Sent| {
                     before
                         .packets
@@ -64,11 +70,11 @@ impl Fixer<'_> {
         let mut pauses = async |why: &str| {
             began.elapsed() < SETTLING && wait.pause("for new pods and their traffic", why).await.is_ok()
         };
-        let mut report: Report = self.doctor.probe(access, &nodes).await?;
+        let mut report: Report = self.probe(access, &nodes).await?;
         while let Some(lost) = report.findings.first()
             && pauses(&lost.evidence).await
         {
-            report = self.doctor.probe(access, &nodes).await?;
+            report = self.probe(access, &nodes).await?;
         }
         let mut now: Diagnosis = self.examine(access).await?;
         while let Some(symptom) = now.findings.iter().find(|finding| SYMPTOMS.contains(&finding.id))
@@ -76,12 +82,24 @@ impl Fixer<'_> {
         {
             now = self.examine(access).await?;
         }
-        if report.problems().next().is_none() && !report.packets.is_empty() {
+        if !self.starts_pods {
+            let proof: &str = if report.packets.is_empty() {
+                "the checks, without traffic"
+            } else {
+                "existing pods"
+            };
+            self.changer.ui.note(&format!(
+                "verified only with {proof}: a new pod needs the Role kubectl-node-pods (docs/rbac)"
+            ));
+        }
+        if report.problems().next().is_none() && (!report.packets.is_empty() || !self.starts_pods) {
             for row in applied {
                 row.state = "fixed";
                 self.changer.ui.data(&format!("{} fixed", row.id));
             }
         }
-        Ok((Some(report), now))
+        // `--probe` asks for each node.
+        let covers_probe: bool = self.starts_pods || !self.doctor.cli.probe;
+        Ok((covers_probe.then_some(report), now))
     }
 }

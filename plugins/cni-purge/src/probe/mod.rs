@@ -16,7 +16,7 @@ mod tests;
 use std::time::Duration;
 
 use futures::{StreamExt as _, future::join_all, stream};
-use upkeep::{Error, Result, pods::Role, ssh::Script, ui::Ui};
+use upkeep::{Error, Result, finding::Level, pods::Role, ssh::Script, ui::Ui};
 
 use self::{
     causes::Network,
@@ -43,6 +43,8 @@ pub struct Probe<'a> {
     pub nodes: &'a [&'a str],
     /// The nodes that have to start a new pod, even if they run a suitable one.
     pub fresh: &'a [&'a str],
+    /// Otherwise it leaves out the nodes without a suitable pod.
+    pub starts_pods: bool,
 }
 
 impl Probe<'_> {
@@ -108,7 +110,10 @@ impl Probe<'_> {
             .filter(|node| self.lacks_pod(node, &targets) && !failed.contains(&node.name));
         report.unread.extend(
             empty
-                .map(|node| unread(format!("{}: found no pod to send from", node.name), ""))
+                .map(|node| Unread {
+                    level: if self.starts_pods { Level::Warn } else { Level::Info },
+                    ..unread(format!("{}: found no pod to send from", node.name), "")
+                })
                 .chain(gaps),
         );
         Ok(report)
@@ -164,7 +169,7 @@ impl Probe<'_> {
 
     /// Returns the nodes on which none has started.
     async fn add_pods(&self, nodes: &[Node], targets: &mut Targets, gaps: &mut Vec<Unread>) -> Vec<String> {
-        let Some(pods) = &self.access.pods else {
+        let Some(pods) = self.access.pods.as_ref().filter(|_| self.starts_pods) else {
             return Vec::new();
         };
         let (mut failed, empty) = (

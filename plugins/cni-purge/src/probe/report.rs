@@ -55,7 +55,12 @@ impl Report {
             .findings
             .iter()
             .map(|finding| (&*finding.evidence, finding.hint.as_deref().unwrap_or_default()));
-        found.chain(self.unread.iter().map(|gap| (&*gap.evidence, &*gap.hint)))
+        found.chain(
+            self.unread
+                .iter()
+                .filter(|gap| gap.level >= Level::Warn)
+                .map(|gap| (&*gap.evidence, &*gap.hint)),
+        )
     }
 }
 

@@ -34,6 +34,7 @@ impl Mover<'_> {
                 kinds: &[],
                 nodes: &nodes,
                 fresh: &[],
+                starts_pods: true,
             }
             .paths(earlier),
         )

@@ -167,6 +167,7 @@ impl Mover<'_> {
             kinds: &kinds,
             nodes,
             fresh: fresh.as_slice(),
+            starts_pods: true,
         };
         let mut problems: Vec<(String, String)> = Vec::new();
         for _ in 0..PROBES {
