@@ -1,12 +1,19 @@
 //! Who reaches the API server only through one node. Often only the nodes can resolve the name of the endpoint.
 
-use std::{collections::BTreeSet, net::IpAddr, time::Duration};
+mod holder;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::IpAddr,
+    time::Duration,
+};
 
 use futures::future::{OptionFuture, join_all};
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
 use serde_json::Value;
 
+pub use self::holder::{Held, Holder};
 use crate::{
     client::Connection,
     ssh::{Host, Script, sections},
@@ -17,15 +24,15 @@ use crate::{
 pub const MOVE_IT: &str = "first change that address to a load balancer or another control plane node";
 
 /// Prints the server of the kubelet, and the addresses of its name and of those in the input.
-const RESOLVE: Script = Script::new(concat!(
-    crate::prelude!(),
+const RESOLVE: Script = Script::on_node(
     r#"server=$(sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf | tr -d "\"'" | head -n 1)
 section server '' "$server"
 name=${server#*//}
 { cat && echo "${name%%[:/]*}"; } | sort -u | while read -r name; do
     section name "$name" "$(timeout 5 getent ahosts -- "$name" | cut -d ' ' -f 1 | sort -u)"
-done"#
-));
+done
+read_holder"#,
+);
 
 /// The name for users, the namespace and the name of a ConfigMap, its key, and the place of a URL.
 const SETTINGS: [[&str; 5]; 3] = [
@@ -56,6 +63,8 @@ const SETTINGS: [[&str; 5]; 3] = [
 #[derive(Debug, Clone, Default)]
 pub struct Clients {
     all: Vec<Client>,
+    /// By the names of their nodes.
+    holders: BTreeMap<String, Holder>,
     /// The nodes whose kubelet is missing among them.
     pub unread: Vec<String>,
 }
@@ -64,25 +73,35 @@ pub struct Clients {
 struct Client {
     title: String,
     name: String,
+    port: u16,
     /// Where the name was resolved. Empty for this machine.
     node: String,
     addresses: Vec<String>,
 }
 
+/// A name or an address, and a port.
+type Server = (String, u16);
+
 impl Client {
-    fn new(title: &str, name: &str, node: &str, mut addresses: Vec<String>) -> Self {
+    fn new(title: &str, (name, port): &Server, node: &str, mut addresses: Vec<String>) -> Self {
         addresses.extend(name.parse::<IpAddr>().map(|address| address.to_string()));
         Self {
             title: title.to_owned(),
             name: name.to_owned(),
+            port: *port,
             node: node.to_owned(),
             addresses,
         }
     }
 
-    async fn here(title: &str, name: &str) -> Self {
-        let found = tokio::net::lookup_host((name, 0)).await.into_iter().flatten();
-        Self::new(title, name, "", found.map(|address| address.ip().to_string()).collect())
+    async fn here(title: &str, server: &Server) -> Self {
+        let found = tokio::net::lookup_host(server.clone()).await.into_iter().flatten();
+        Self::new(
+            title,
+            server,
+            "",
+            found.map(|address| address.ip().to_string()).collect(),
+        )
     }
 }
 
@@ -95,16 +114,19 @@ impl Clients {
                 .await
                 .ok()?;
             let value: Value = serde_yaml::from_str(map.data?.get(key)?).ok()?;
-            Some((title, host_of(value.pointer(place)?.as_str()?)?))
+            Some((title, server_of(value.pointer(place)?.as_str()?)?))
         });
-        let names: Vec<(&str, String)> = join_all(settings).await.into_iter().flatten().collect();
+        let names: Vec<(&str, Server)> = join_all(settings).await.into_iter().flatten().collect();
         let mut clients = Self::default();
         for (host, found) in hosts
             .iter()
             .zip(join_all(hosts.iter().map(|host| on_node(host, &names))).await)
         {
             match found {
-                Some(found) => clients.all.extend(found),
+                Some((found, holder)) => {
+                    clients.all.extend(found);
+                    clients.holders.insert(host.node().to_owned(), holder);
+                }
                 None => clients.unread.push(host.node().to_owned()),
             }
         }
@@ -115,7 +137,7 @@ impl Clients {
                 .extend(join_all(names.iter().map(|(title, name)| Client::here(title, name))).await);
         }
         // A proxy can resolve that name.
-        let own: Option<String> = connection.and_then(|connection| host_of(&connection.server));
+        let own: Option<Server> = connection.and_then(|connection| server_of(&connection.server));
         let own = OptionFuture::from(own.as_ref().map(|name| Client::here("your kubeconfig", name))).await;
         clients.all.extend(own.filter(|client| !client.addresses.is_empty()));
         clients
@@ -140,14 +162,28 @@ impl Clients {
         ))
     }
 
+    /// The address that clients use on a machine, besides the `own` ones of its node.
+    pub fn held_by(&self, holder: &Holder, own: &[String]) -> Option<Held> {
+        let held = self.all.iter().flat_map(|client| {
+            let others = client.addresses.iter().filter(|address| !own.contains(address));
+            others.filter_map(|address| holder.held(address, client.port))
+        });
+        held.min_by_key(|held| held.is_balanced)
+    }
+
+    /// The same for one of the nodes that [`Self::read`] has read.
+    pub fn held_on(&self, node: &str, own: &[String]) -> Option<Held> {
+        self.held_by(self.holders.get(node)?, own)
+    }
+
     /// Whether a client connects to this address.
     pub fn uses(&self, address: &String) -> bool {
         self.all.iter().any(|client| client.addresses.contains(address))
     }
 }
 
-async fn on_node(host: &Host, names: &[(&str, String)]) -> Option<Vec<Client>> {
-    let input: String = names.iter().flat_map(|(_, name)| [name, "\n"]).collect();
+async fn on_node(host: &Host, names: &[(&str, Server)]) -> Option<(Vec<Client>, Holder)> {
+    let input: String = names.iter().flat_map(|(_, (name, _))| [name, "\n"]).collect();
     let output: Vec<u8> = host
         .succeed(RESOLVE, input.as_bytes(), Duration::from_secs(30))
         .await
@@ -159,21 +195,31 @@ async fn on_node(host: &Host, names: &[(&str, String)]) -> Option<Vec<Client>> {
             .map(|section| String::from_utf8_lossy(section.content))
             .unwrap_or_default()
     };
-    let client = |(title, name): &(&str, String)| {
+    let client = |(title, server): &(&str, Server)| {
         Client::new(
             title,
-            name,
+            server,
             host.node(),
-            text(name).lines().map(str::to_owned).collect(),
+            text(&server.0).lines().map(str::to_owned).collect(),
         )
     };
-    Some(
+    Some((
         names
             .iter()
-            .chain([&(title.as_str(), host_of(&text(""))?)])
+            .chain([&(title.as_str(), server_of(&text(""))?)])
             .map(client)
             .collect(),
-    )
+        Holder::from_sections(&all),
+    ))
+}
+
+/// `controlPlaneEndpoint` has no scheme, and its default port is that of kubeadm.
+fn server_of(url: &str) -> Option<Server> {
+    let default: u16 = if url.contains("//") { 443 } else { 6443 };
+    Some((
+        host_of(url)?,
+        url.parse::<http::Uri>().ok()?.port_u16().unwrap_or(default),
+    ))
 }
 
 /// The name or the address in a URL.
@@ -202,11 +248,16 @@ mod tests {
             ("api", "", "10.0.0.1 10.0.0.2", "free"),
         ] {
             let all = [("cp1", on_itself), ("w1", on_worker)].map(|(node, found)| {
-                Client::new("", name, node, found.split_whitespace().map(str::to_owned).collect())
+                Client::new(
+                    "",
+                    &(name.to_owned(), 6443),
+                    node,
+                    found.split_whitespace().map(str::to_owned).collect(),
+                )
             });
             let seen = Clients {
                 all: all.into(),
-                unread: Vec::new(),
+                ..Clients::default()
             }
             .dependence("cp1", &["10.0.0.1".to_owned()]);
             assert!(

@@ -5,6 +5,11 @@ fail() { printf '%s\n' "$1" >&2; exit 1; }
 # The rest of the function also runs if the connection ends.
 to_the_end() { trap '' HUP INT TERM PIPE; }
 
+# Writes files or folders to the disk. An old `sync` ignores its arguments, and waits for each mount, also for a dead NFS server.
+flush() {
+	for flushed; do dd if=/dev/null conv=fsync 1<"$flushed" 2>/dev/null || sync "$flushed" || return; done
+}
+
 # lock_host SECONDS FILE: excludes the steps of all plugins, also those of a killed run. Version 0.3.0 of the caller locks only
 # FILE. apply.sh has a result in the other one.
 lock_host() {
@@ -44,6 +49,13 @@ lender() {
 	done 2>/dev/null
 }
 
+# The sections of `endpoint::Holder`.
+read_holder() {
+	section held '' "$(ip -o addr)"
+	section listeners '' "$(ss -ltnp)"
+	section keepers '' "$(grep -shxE 'keepalived|kube-vip|pacemakerd' /proc/[0-9]*/comm)"
+} 2>/dev/null </dev/null
+
 # read_machine [SOCKET]: the sections of `Machine`. The argument is that of find_socket.
 read_machine() {
 	section clock '' "$(date +%s)"
@@ -55,8 +67,11 @@ read_machine() {
 	section units '' "$(systemctl show -p Id -p ActiveState -p UnitFileState -p WantedBy -p RequiredBy -p BoundBy \
 		kubelet k3s k3s-agent rke2-server rke2-agent k0sworker k0scontroller snap.microk8s.daemon-kubelite.service \
 		containerd crio docker docker.socket cri-docker cri-docker.socket)"
-	for tool in conntrack ipset nft iptables-legacy iptables-nft; do
+	for tool in conntrack ipset nft; do
 		if command -v $tool >/dev/null; then section tool $tool ''; fi
+	done
+	for tool in legacy nft; do
+		if command -v "$(saver iptables $tool)" >/dev/null; then section tool iptables-$tool ''; fi
 	done
 	if [ -e /proc/net/nf_conntrack ]; then section tool nf_conntrack ''; fi
 	for path in /etc/kubernetes/kubelet.conf /var/lib/kubelet/kubeconfig /var/lib/rancher/*/agent/kubelet.kubeconfig \

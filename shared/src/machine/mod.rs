@@ -16,6 +16,10 @@ use crate::ssh::Section;
 /// The socket of a kubelet that uses Docker itself. kubeadm needs exactly this text.
 pub const DOCKERSHIM: &str = "/var/run/dockershim.sock";
 
+/// A command for root that turns the swap entries of `/etc/fstab` into comments. A masked `swap.target` is not enough: the
+/// systemd of RHEL 7 and 8 also starts a swap partition when its device appears.
+pub const DISABLE_FSTAB_SWAP: &str = r#"sed -i.bak "/^[^#]*\sswap\s/s/^/#/" /etc/fstab"#;
+
 /// A part of the path of a socket, and the name of that runtime in a Node.
 const RUNTIMES: [(&str, &str); 4] = [
     ("dockershim.", "docker"),

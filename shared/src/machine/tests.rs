@@ -39,6 +39,24 @@ fn socket(kubelet: &str, files: &[(&str, &str)], saved: &str) -> String {
     machine.socket.replace(&root, "") + if machine.is_socket_guessed { "?" } else { "" }
 }
 
+/// RHEL 8 has `iptables-nft` only under the name `iptables`.
+#[test]
+fn iptables_is_known_by_its_version() {
+    for (version, wanted) in [("v1.8.4 (nf_tables)", "iptables-nft"), ("v1.4.21", "iptables-legacy")] {
+        let folder = tempfile::tempdir().unwrap();
+        std::os::unix::fs::symlink("/bin/true", folder.path().join("iptables-save")).unwrap();
+        let script = format!(
+            "{}\nPATH={}; iptables() {{ echo 'iptables {version}'; }}; read_machine",
+            *FUNCTIONS,
+            folder.path().display()
+        );
+        let output = Command::new("sh").args(["-c", &script]).output().unwrap();
+        let mut tools = Machine::from_sections(&crate::ssh::sections(&output.stdout)).tools;
+        tools.remove("nf_conntrack");
+        assert_eq!(Vec::from_iter(tools), [wanted]);
+    }
+}
+
 /// With another runtime, a node would look as if it had no pods.
 #[test]
 fn the_runtime_is_that_of_the_kubelet() {

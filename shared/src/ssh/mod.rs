@@ -56,10 +56,12 @@ pub struct Script {
     has_functions: bool,
     /// See [`Host::pinned`].
     is_pinned: bool,
+    keeps_login: bool,
 }
 
 impl Script {
-    /// A script in POSIX sh. It runs with `LC_ALL=C`, and its data is on stdin.
+    /// A script in POSIX sh. It runs with `LC_ALL=C` and umask 022, and its data is on stdin. Of the variables of the login,
+    /// it gets only `PATH`, `HOME` and `SSH_CONNECTION`.
     ///
     /// All its processes end with the connection, except those that ignore SIGTERM or have a session of their own
     /// (`setsid`, `systemd-run`).
@@ -68,6 +70,7 @@ impl Script {
             body: text,
             has_functions: false,
             is_pinned: false,
+            keeps_login: false,
         }
     }
 
@@ -77,6 +80,16 @@ impl Script {
             body: text,
             has_functions: true,
             is_pinned: false,
+            keeps_login: false,
+        }
+    }
+
+    /// The same with all variables and the umask of the login. A command of the user can need its proxy.
+    #[must_use]
+    pub const fn in_login(self) -> Self {
+        Self {
+            keeps_login: true,
+            ..self
         }
     }
 

@@ -1,5 +1,7 @@
 //! The content of a certificate, for checks outside of a handshake.
 
+use x509_parser::prelude::{FromDer as _, X509Certificate};
+
 use super::certificate::Certificate;
 use super::{names, pem};
 
@@ -40,6 +42,15 @@ impl Shown {
     pub fn all(text: &[u8]) -> Vec<Self> {
         let all = pem::certificates(text);
         all.iter().filter_map(|der| Self::read(der)).collect()
+    }
+
+    /// The organizations of its subject, which Kubernetes takes as the groups of a user.
+    pub fn groups(&self) -> Vec<String> {
+        let Ok((_, parsed)) = X509Certificate::from_der(&self.der) else {
+            return Vec::new();
+        };
+        let all = parsed.subject().iter_organization();
+        all.filter_map(|group| Some(group.as_str().ok()?.to_owned())).collect()
     }
 
     /// Whether its names match this host.

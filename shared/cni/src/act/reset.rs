@@ -47,6 +47,13 @@ pub async fn refusals(connection: &Connection, host: &Host) -> Result<Vec<Refusa
     local.processes.retain(|process| !process.is_in_pod);
     local.unread.retain(|what, _| !what.starts_with("crictl"));
     (local.runtime.version, local.runtime.sandboxes) = ("without pods".to_owned(), Vec::new());
+    if let Some((what, why)) = local.unread.iter().find(|(what, _)| what.contains("tables-legacy")) {
+        let hint: &str = "install iptables-legacy there, or restart the node";
+        return Ok(vec![Refusal::new(
+            format!("cannot read its state: {what}: {why}"),
+            hint,
+        )]);
+    }
     let catalogue = reset::catalogue(&usual, &local);
     let target = reset::target(&catalogue).ok_or_else(|| Error::failed("the catalogue lacks kube-proxy"))?;
     let plan = Removal {

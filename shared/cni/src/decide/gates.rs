@@ -98,7 +98,7 @@ pub fn refusals<'a>(context: &Context<'a>, node: &str, target: &Target<'a>, mode
         let hint = "add --sudo, or log in with --ssh-user=root";
         return vec![Refusal::new("only root can remove a CNI", hint)];
     }
-    if let Some(refusal) = incomplete(local).or_else(|| part(context, target)) {
+    if let Some(refusal) = incomplete(local, mode).or_else(|| part(context, target)) {
         return vec![refusal];
     }
     let claims = owned(context).claims;
@@ -120,11 +120,13 @@ pub fn refusals<'a>(context: &Context<'a>, node: &str, target: &Target<'a>, mode
 }
 
 /// Without this output, a plan would miss most of what the CNI has created.
-fn incomplete(local: &Local) -> Option<Refusal> {
+fn incomplete(local: &Local, mode: Mode) -> Option<Refusal> {
     let (what, why) = local.unread.iter().find(|(what, why)| match what.as_str() {
         "everything" => true,
         // The undo of a link needs its routes. A kernel can lack IPv6, and rules for routing tables.
         what if what.starts_with("ip ") => !why.contains("not supported"),
+        // No container lends the program after a reset. The check before the reset has seen that the tables are empty.
+        what if what.contains("tables-legacy") && mode == Mode::Reset => !is_missing(why),
         // It runs only if the kernel has such tables.
         what if what.contains("tables-legacy") => true,
         // Nodes can have only one of the two implementations of iptables, and kernels without IPv6.
@@ -144,7 +146,12 @@ fn incomplete(local: &Local) -> Option<Refusal> {
 /// A container can lend the program, but none runs after a reset.
 fn borrowed_iptables(local: &Local) -> Option<Refusal> {
     let lacks: bool = local.tools.contains("iptables-nft") && !local.tools.contains("iptables-legacy");
-    (lacks && local.tables.iter().any(|table| table.id.backend == Backend::Legacy)).then(|| {
+    (lacks
+        && local
+            .tables
+            .iter()
+            .any(|table| table.id.backend == Backend::Legacy && !table.rules.is_empty()))
+    .then(|| {
         Refusal::new(
             "it has tables of iptables-legacy, but not the program",
             "install it there, or move its CNI to iptables-nft and restart the node",

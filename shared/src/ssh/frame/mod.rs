@@ -89,7 +89,12 @@ impl Frame {
     /// What precedes and what follows the data on stdin. After so many seconds, the node ends the script.
     pub fn around(&self, script: Script, data: &[u8], seconds: u64) -> (String, String) {
         let Self { mark } = self;
-        let script = format!("{}\n#{mark}", script.text());
+        let login: &str = if script.keeps_login {
+            ""
+        } else {
+            include_str!("login.sh")
+        };
+        let script = format!("{login}{}\n#{mark}", script.text());
         let before = format!("{mark} {} {} {seconds}\n{script}", script.len(), data.len());
         (before, format!("{mark}\n"))
     }

@@ -10,7 +10,7 @@ fn the_command_has_nothing_that_a_login_shell_changes() {
         assert!(!text.contains(['\'', '!', '\\', '\n']), "{text}");
     }
     assert!(AS_ROOT.contains(NO_SUDO));
-    let around = frame().around(Script::new("é"), b"abc", 7);
+    let around = frame().around(Script::new("é").in_login(), b"abc", 7);
     assert_eq!(around, ("M 5 3 7\né\n#M".to_owned(), "M\n".to_owned()));
     assert_ne!(Frame::new().mark, Frame::new().mark);
 }
@@ -57,6 +57,7 @@ fn start_sh(command: &str) -> std::process::Child {
 
     let mut sh = Command::new("sh");
     sh.args(["-c", command]).process_group(0);
+    sh.env("TIME_STYLE", "long-iso").env("ODD", "* a-b=c 1=2 =\n'");
     sh.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
     sh.spawn().unwrap()
 }
@@ -110,6 +111,14 @@ fn a_script_gets_its_data_and_keeps_its_exit_code() {
 fn a_script_never_sees_the_end_of_incomplete_data() {
     let received = run(Script::new("cat >/dev/null; echo complete"), b"half of this", true);
     assert_eq!((received.text.as_slice(), received.code), (&b""[..], None));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_script_gets_the_variables_of_the_login_only_if_it_asks() {
+    let script = Script::new("env | grep -c -e ^TIME_STYLE= -e ^ODD=");
+    assert_eq!(run(script, b"", false).text, b"0\n");
+    assert_eq!(run(script.in_login(), b"", false).text, b"2\n");
 }
 
 /// The network has failed: nothing more arrives, but stdin stays open.
