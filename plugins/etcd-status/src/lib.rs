@@ -32,6 +32,7 @@ pub use self::{
     },
     decide::{Diagnosis, Row, State, Verdict},
     facts::{Facts, Layout, Usage},
+    gather::machines::data_folder,
     options::{Consent, Options},
     plan::{NewMember, Operation, Snapshot},
     render::operation::Report,

@@ -4,14 +4,18 @@
 replace() { # new file, old file
     [ ! -e "$2" ] || cp -pL "$2" "$own/${2##*/}.$now"
     cat "$1" >"$2"
-    sync "$2"
+    flush "$2"
 }
 
-# The server and all other settings stay. No key becomes the argument of a program.
+field() { sed -n "s/^ *$1: *//p" "$2"; }
+
+# The server, other users and all other settings stay. No key becomes the argument of a program.
 replace_user() { # new kubeconfig, old one
-    sed -n 's/^ *\(client-[a-z]*-data\): \(.*\)/s|\1: .*|\1: \2|/p' "$1" >"$work/edits"
-    for part in certificate key; do sed -n "s/^ *client-$part-data: //p" "$1" | base64 -d >"$work/$part"; done
-    certificate=$(sed -n 's/^ *client-certificate: *//p' "$2") key=$(sed -n 's/^ *client-key: *//p' "$2")
+    for part in certificate key; do
+        printf 's|%s$|%s|\n' "client-$part-data: $(field client-$part-data "$1.user")" "client-$part-data: $(field client-$part-data "$1")"
+        field client-$part-data "$1" | base64 -d >"$work/$part"
+    done >"$work/edits"
+    certificate=$(field client-certificate "$1.user") key=$(field client-key "$1.user")
     if [ -z "$certificate" ]; then
         sed -f "$work/edits" "$2" >"$work/new"
         replace "$work/new" "$2"
@@ -24,7 +28,32 @@ replace_user() { # new kubeconfig, old one
     fi
 }
 
-issue() { # as JSON: the fields of an InitConfiguration and a ClusterConfiguration; the files, each as NAME=PATH
+# Notes the user whose certificate is replaced.
+check_user() { # kubeconfig
+    current_user "$1" >"$work/$1.user" && {
+        grep -q '^ *client-key:' "$work/$1.user" && grep -q '^ *client-certificate:' "$work/$1.user" ||
+            sed -n 's/^ *\(client-key-data: .*\)/\1/p' "$work/$1.user" | grep -qFf - "$1"
+    } || { echo 'the file does not have its certificate and its key in the form that kubectl writes' && return 1; }
+}
+
+# Writes a new file below $work. The releases without `kubeconfig user` all choose the same subjects.
+create() { # its name in kubeadm, its path, the flags for its subject between tabs
+    case $2 in *.conf) check_user "$2" || return ;; esac
+    if [ "$3" ] && [ "$keeps_subjects" ]; then
+        (set -f && IFS=$(printf '\t') && kubeadm kubeconfig user --config "$work/config" $3) >"$work/user" || return
+        case $2 in
+        *.conf) mv "$work/user" "$work/$2" ;;
+        *) field client-certificate-data "$work/user" | base64 -d >"$work/$2" && field client-key-data "$work/user" | base64 -d >"$work/${2%.crt}.key" ;;
+        esac
+    else
+        case $2 in
+        *.conf) kubeadm init phase kubeconfig "${1%.conf}" --kubeconfig-dir="$work" --config "$work/config" ;;
+        *) kubeadm init phase certs "$1" --config "$work/config" ;;
+        esac
+    fi
+}
+
+issue() { # as JSON: the fields of an InitConfiguration and a ClusterConfiguration; for each file, the arguments of create
     cd /etc/kubernetes || exit
     make_work
     for file in pki/*ca.* pki/etcd/ca.*; do [ ! -e "$file" ] || cp --parents "$file" "$work"; done
@@ -33,19 +62,19 @@ issue() { # as JSON: the fields of an InitConfiguration and a ClusterConfigurati
         "{\"apiVersion\": \"$api\", \"kind\": \"ClusterConfiguration\", \"certificatesDir\": \"$work/pki\"," \
         " \"kubernetesVersion\": \"$(kubeadm version -o short)\", ${2#?}" >"$work/config"
     shift 2
-    for file; do
-        case $file in
-        *.conf)
-            [ "$(grep -c '^ *user:$' "${file#*=}")" = 1 ] || fail "${file#*=} has not exactly one user"
-            phase="kubeconfig ${file%.conf=*} --kubeconfig-dir=$work"
-            ;;
-        *) phase="certs ${file%=*}" ;;
-        esac
-        kubeadm init phase $phase --config "$work/config" >"$work/log" 2>&1 || fail "$(grep -v -e --v=5 "$work/log" | tail -n 1)"
+    keeps_subjects=$(kubeadm kubeconfig user --help 2>&1 | grep -e --client-name) || :
+    created=''
+    while [ $# -gt 0 ]; do
+        if create "$1" "$2" "$3" >"$work/log" 2>&1; then
+            created="$created $2"
+        else
+            why=$(grep -v -e --v=5 "$work/log" | tail -n 1)
+            case $1 in *admin.conf) section failed "$1" "$why" ;; *) fail "$2: $why" ;; esac
+        fi
+        shift 3
     done
     to_the_end
-    for file; do
-        file=${file#*=}
+    for file in $created; do
         case $file in
         *.conf) replace_user "$work/$file" "$file" ;;
         *) replace "$work/${file%.crt}.key" "${file%.crt}.key"; replace "$work/$file" "$file" ;;

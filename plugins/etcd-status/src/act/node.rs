@@ -8,7 +8,7 @@ use upkeep::{
     Error, Result,
     maintenance::Permit,
     output::{Format, document},
-    ssh::{Host, Script},
+    ssh::{Host, Script, sections},
     ui::{Ui, human_bytes},
 };
 use upkeep_etcd::{Member, StoredMember};
@@ -17,12 +17,13 @@ use super::snapshot::Progress;
 use crate::{
     access::Look,
     decide::host,
-    facts::control_plane::API_SERVER,
+    facts::control_plane::{API_SERVER, CA},
     plan::{Cluster, Issued, Node, Task},
 };
 
 const SCRIPT: Script = Script::on_node(concat!(
     include_str!("../gather/machines/processes.sh"),
+    include_str!("../gather/machines/kubeconfig.sh"),
     include_str!("certificates.sh"),
     include_str!("node.sh")
 ));
@@ -76,9 +77,15 @@ impl<'a> Target<'a> {
             Task::StartKubelet => self.call(permit, &["start_kubelet"], b"").await,
             Task::StartRuntime(unit) => self.call(permit, &["start_unit", unit], b"").await,
             Task::SwapOff => self.call(permit, &["swap_off"], b"").await,
-            Task::Restart(names) => self.call(permit, &[&["restart"], &names[..]].concat(), b"").await,
+            Task::Restart(names) => {
+                let words: Vec<&str> = ["restart"]
+                    .into_iter()
+                    .chain(names.iter().map(String::as_str))
+                    .collect();
+                self.call(permit, &words, b"").await
+            }
             Task::RestartWatchers => self.call(permit, &["restart_addons"], b"").await,
-            Task::Issue(all) => self.issue(permit, all).await,
+            Task::Issue(all) => self.issue(permit, all).await.map(drop),
             Task::UploadTool(file) => {
                 self.upload(permit, file, TOOL, ui).await?;
                 self.call(permit, &["check_tool"], b"").await
@@ -129,7 +136,8 @@ impl<'a> Target<'a> {
         }
     }
 
-    async fn issue(&self, permit: Permit<'_>, all: &[Issued]) -> Result<()> {
+    /// Returns the kubeconfigs of administrators that have failed, with the reasons. No component needs them.
+    pub async fn issue(&self, _: Permit<'_>, all: &[Issued]) -> Result<Vec<(String, String)>> {
         let (node, plane) = (self.node, &self.node.local.control_plane);
         let address: Option<String> = plane
             .flag(API_SERVER, "advertise-address")
@@ -148,9 +156,31 @@ impl<'a> Target<'a> {
         let cluster = json!({"networking": {"serviceSubnet": services}, "apiServer": {"certSANs": hosts("apiserver")},
             "etcd": {"local": {"serverCertSANs": hosts("etcd-server"), "peerCertSANs": hosts("etcd-peer")}}});
         let mut words: Vec<String> = vec!["issue".to_owned(), init.to_string(), cluster.to_string()];
-        words.extend(all.iter().map(|one| format!("{}={}", one.leaf.name, one.leaf.file)));
-        self.call(permit, &Vec::from_iter(words.iter().map(String::as_str)), b"")
-            .await
+        words.extend(
+            all.iter()
+                .flat_map(|one| [one.leaf.name.to_owned(), one.leaf.file.to_owned(), self.subject(one)]),
+        );
+        let output: String = script(
+            self.host,
+            &Vec::from_iter(words.iter().map(String::as_str)),
+            b"",
+            self.limit,
+        )
+        .await?;
+        let failures = sections(output.as_bytes()).into_iter();
+        Ok(failures
+            .map(|section| (section.name, String::from_utf8_lossy(section.content).into_owned()))
+            .collect())
+    }
+
+    /// The flags of kubeadm for a user of Kubernetes, between tabs. Another release would choose groups that have no rights.
+    fn subject(&self, one: &Issued) -> String {
+        let is_user: bool = one.leaf.ca == CA && one.leaf.name != "apiserver";
+        let Some(old) = self.node.local.certificate(one.leaf.file).filter(|_| is_user) else {
+            return String::new();
+        };
+        let groups = old.groups().into_iter().map(|group| format!("--org={group}"));
+        Vec::from_iter(groups.chain([format!("--client-name={}", old.subject)])).join("\t")
     }
 
     /// All that its database names.

@@ -59,7 +59,12 @@ restart() { # static pods
     to_the_end
     trap 'start_unit kubelet' EXIT
     systemctl stop kubelet
-    for name; do end 15 processes "$name"; done
+    for name; do
+        case $name in
+        kube-apiserver | kube-controller-manager | kube-scheduler) end 15 processes "$name" ;;
+        *) end 15 static_processes "$name" ;;
+        esac
+    done
 }
 
 admin() { kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s -n kube-system "$@"; }
@@ -91,7 +96,7 @@ start() { # old manifest, data directory, folder for old data or nothing; data: 
     check_stopped
     to_the_end
     [ -z "$3" ] || [ ! -e "$2/member" ] || mv -T "$2/member" "$3"
-    sync $own/new
+    flush $own/new
     trap 'start_unit kubelet' EXIT
     systemctl stop kubelet
     mv $own/new $manifests/etcd.yaml
@@ -101,7 +106,7 @@ start() { # old manifest, data directory, folder for old data or nothing; data: 
 
 record() {
     cat >$own/new
-    sync $own/new
+    flush $own/new
     mv $own/new $own/restore.json
 }
 
@@ -168,7 +173,7 @@ restore() { # image, data directory, member or upload, token, name, peer URL, bu
     if [ -e "$2/member" ]; then mv -T "$2/member" "$old"; else mkdir -p "$old"; fi
     mv -T "$new/member" "$2/member"
     rm -rf "$new" "$2/upload.db"
-    sync "$2"
+    flush "$2"
 }
 
 main() { # --data-dir and the client URLs of the member, a function, its arguments

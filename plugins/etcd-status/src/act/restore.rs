@@ -22,8 +22,25 @@ use crate::{
 const LIMIT: Duration = Duration::from_secs(70);
 
 impl Runner<'_> {
-    fn target<'a>(&'a self, cluster: &'a Cluster, node: &str) -> Result<Target<'a>> {
+    pub(super) fn target<'a>(&'a self, cluster: &'a Cluster, node: &str) -> Result<Target<'a>> {
         Target::of(&self.look, cluster, node, self.run.step_timeout.0)
+    }
+
+    /// Without a quorum, the data of stopped members can be the latest.
+    pub(super) async fn read_databases(&mut self) {
+        let cluster: Cluster = self.cluster();
+        let is_needed: bool = self.operation.is_recovery() && !cluster.margin().has_quorum();
+        let nodes = cluster
+            .kubeadm_nodes()
+            .filter(|node| is_needed && node.local.has_data());
+        let each = nodes.map(async |node| {
+            let path: String = format!("{}/db", node.local.snap());
+            Some((
+                node.name.clone(),
+                machines::database::read(self.look.hosts.get(&node.name)?, &path).await,
+            ))
+        });
+        self.databases = join_all(each).await.into_iter().flatten().collect();
     }
 
     pub(super) async fn source(&mut self, cluster: &Cluster) -> Result<Source> {

@@ -17,8 +17,9 @@ use super::{
 };
 use crate::{
     access::{Access, Look},
+    facts::Databases,
     options::{Consent, Extras},
-    plan::{Action, Cluster, Goal, History, Operation, Plan, Source, Step, Task, plan},
+    plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, plan},
     render::operation::{self as render, Report},
 };
 
@@ -38,6 +39,7 @@ pub(super) struct Runner<'a> {
     pub report: Report,
     pub extras: Extras,
     pub clients: Clients,
+    pub databases: Databases,
     /// What steps have left to the user.
     pub left: Vec<String>,
 }
@@ -96,6 +98,7 @@ impl<'a> Runner<'a> {
             report: Report::default(),
             extras: Extras::default(),
             clients: Clients::default(),
+            databases: Databases::new(),
             left: Vec::new(),
         }
     }
@@ -107,6 +110,7 @@ impl<'a> Runner<'a> {
     pub fn cluster(&self) -> Cluster {
         Cluster {
             clients: self.clients.clone(),
+            databases: self.databases.clone(),
             ..Cluster::of(&self.look.facts, &self.look.diagnosis)
         }
     }
@@ -126,6 +130,7 @@ impl<'a> Runner<'a> {
             )
             .await;
         }
+        self.read_databases().await;
         let cluster = self.cluster();
         // This also shows whether the user may change etcd.
         let notes = match self.look.voter(None).filter(|_| cluster.has_list) {
@@ -252,7 +257,11 @@ impl<'a> Runner<'a> {
             let left = self.restart_kubelets(permit, &step.member).await?;
             self.left.extend(left);
         }
-        let result = steps::run(permit, step, &self.look, &self.cluster(), self.ui).await;
+        let mut made: Step = step.clone();
+        let result = match &mut made.action {
+            Action::OnNode(Task::Issue(all)) => self.issue(permit, &step.member, all).await,
+            _ => steps::run(permit, step, &self.look, &self.cluster(), self.ui).await,
+        };
         drop(live);
         if result.is_err() && steps::is_repeated(step) {
             return Ok(result);
@@ -270,9 +279,20 @@ impl<'a> Runner<'a> {
         if step.action != Action::TestWrite {
             self.working.clear();
         }
-        render::results(step).iter().for_each(|line| self.ui.data(line));
+        render::results(&made).iter().for_each(|line| self.ui.data(line));
         self.history.steps.push(self.plan.steps.remove(0));
         Ok(Ok(()))
+    }
+
+    /// Leaves in `all` the certificates that the node has issued.
+    async fn issue(&mut self, permit: Permit<'_>, node: &str, all: &mut Vec<Issued>) -> Result<()> {
+        permit.step().await?;
+        let failures = self.target(&self.cluster(), node)?.issue(permit, all).await?;
+        for (name, why) in failures {
+            all.retain(|one| one.leaf.name != name);
+            self.left.push(format!("cannot issue {name} on node {node}: {why}"));
+        }
+        Ok(())
     }
 
     /// Shows the plan if it has a change that the user has not seen, and returns the question for it.

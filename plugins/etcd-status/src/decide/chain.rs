@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 use serde_json::Value;
-use upkeep::ui::command;
+use upkeep::{machine::DISABLE_FSTAB_SWAP, ui::command};
 
 use super::{rejoin_command, ssh_command};
 use crate::facts::{
@@ -36,7 +36,9 @@ pub fn of_host(node: &str, local: &Local) -> Option<Broken> {
     let (evidence, hint) = match unit.as_str() {
         "kubelet" if local.control_plane.swap.is_some() => (
             "the kubelet does not start, because swap is on".to_owned(),
-            on_node("swapoff -a; systemctl mask swap.target; systemctl restart kubelet"),
+            on_node(&format!(
+                "swapoff -a; {DISABLE_FSTAB_SWAP}; systemctl mask swap.target; systemctl restart kubelet"
+            )),
         ),
         "kubelet" if local.has_expired_kubelet() => (
             "the kubelet does not start, because its client certificate has expired".to_owned(),
@@ -80,7 +82,12 @@ pub fn first(node: &str, local: &Local) -> Option<Broken> {
             .chain(plane.answers.keys())
             .find_map(|query| of_answer(node, plane, query))
     };
-    of_host(node, local).or_else(components).or_else(rest)
+    // The queries end at the first failure, so the endpoint was asked only if the API server is ready.
+    let endpoint = || {
+        let was_asked: bool = plane.serves() && plane.answers.contains_key(&Query::Endpoint);
+        of_answer(node, plane, &Query::Endpoint).filter(|_| was_asked)
+    };
+    of_host(node, local).or_else(endpoint).or_else(components).or_else(rest)
 }
 
 fn of_pod(node: &str, plane: &ControlPlane, name: &str) -> Option<Broken> {
@@ -106,6 +113,17 @@ fn of_pod(node: &str, plane: &ControlPlane, name: &str) -> Option<Broken> {
         evidence,
         hint,
     })
+}
+
+fn endpoint_hint(node: &str, plane: &ControlPlane) -> String {
+    match plane.pods_aside().find(|pod| pod.is_system) {
+        Some(pod) => format!(
+            "if the pod {} serves that address, then on node {node}, as root: '{}'",
+            pod.name,
+            command("mv", [pod.path.as_str(), MANIFESTS])
+        ),
+        None => "check what serves that address, such as kube-vip, keepalived or a load balancer".to_owned(),
+    }
 }
 
 fn log(node: &str, name: &str) -> String {
@@ -145,6 +163,19 @@ fn of_answer(node: &str, plane: &ControlPlane, query: &Query) -> Option<Broken> 
             "has a ready API server",
             "its API server is not ready".to_owned(),
             log(node, COMPONENTS[0]),
+        ),
+        Query::Endpoint => (
+            "reaches the endpoint of the cluster",
+            format!(
+                "its API server is ready, but the endpoint {} does not answer",
+                plane.endpoint
+            ),
+            endpoint_hint(node, plane),
+        ),
+        Query::Admin => (
+            "has an admin.conf that works",
+            "/etc/kubernetes/admin.conf cannot read its Node".to_owned(),
+            "check its current context, and the ClusterRoleBinding of the group in its certificate".to_owned(),
         ),
         Query::Lease(name) => (
             "has renewed its Leases",

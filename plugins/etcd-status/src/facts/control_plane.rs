@@ -1,6 +1,6 @@
 //! What a kubeadm node runs besides etcd, and the certificates of it all.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path};
 
 use serde_json::Value;
 use upkeep::tls::Shown;
@@ -52,7 +52,8 @@ pub struct ControlPlane {
     pub endpoint: String,
     /// For each component, the best first: that of the kubelet, then the latest copy.
     pub manifests: BTreeMap<&'static str, Vec<Manifest>>,
-    /// When the kubelet and the components that run have started.
+    pub other_pods: Vec<OtherPod>,
+    /// When the kubelet and the static pods that run have started.
     pub started: BTreeMap<String, i64>,
     /// When the files of [`LEAVES`] were written.
     pub written: BTreeMap<&'static str, i64>,
@@ -67,13 +68,44 @@ pub struct ControlPlane {
     pub answers: BTreeMap<Query, Result<Value, String>>,
 }
 
+/// The manifest of a pod that is not one of kubeadm, such as kube-vip. It can lie outside of the kubelet's folder.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct OtherPod {
+    pub path: String,
+    /// When the file was last moved or changed.
+    pub moved: i64,
+    pub name: String,
+    /// Whether its namespace is `kube-system`.
+    pub is_system: bool,
+    /// Its host paths.
+    pub mounts: Vec<String>,
+}
+
+impl OtherPod {
+    pub fn folder(&self) -> &str {
+        self.path.rsplit_once('/').map_or("", |(folder, _)| folder)
+    }
+
+    /// A pod that mounts `/` or `/etc` does not do so for a certificate.
+    pub fn mounts(&self, leaf: &Leaf) -> bool {
+        let file = Path::new("/etc/kubernetes").join(leaf.file);
+        self.mounts
+            .iter()
+            .any(|mount| mount.starts_with("/etc/kubernetes") && file.starts_with(mount))
+    }
+}
+
 /// In the order in which they depend on each other.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Query {
     Ready,
+    /// The server in `admin.conf`: often a virtual IP or a load balancer.
+    Endpoint,
     /// With the kubeconfig of a component or of the kubelet.
     Lease(&'static str),
     Node,
+    /// Whether a renewed `admin.conf` has rights.
+    Admin,
     /// The address of a node that SSH has not read.
     OtherReady(String),
 }
@@ -91,6 +123,18 @@ impl ControlPlane {
             .into_iter()
             .flatten()
             .any(|manifest| manifest.folder() == MANIFESTS)
+    }
+
+    /// The other pods that the kubelet runs.
+    pub fn static_pods(&self) -> impl Iterator<Item = &OtherPod> {
+        self.other_pods.iter().filter(|pod| pod.folder() == MANIFESTS)
+    }
+
+    /// The other pods of which the kubelet has no manifest.
+    pub fn pods_aside(&self) -> impl Iterator<Item = &OtherPod> {
+        self.other_pods
+            .iter()
+            .filter(|pod| self.static_pods().all(|running| running.name != pod.name))
     }
 
     pub fn serves(&self) -> bool {

@@ -24,7 +24,7 @@ pub use self::{
     last_look::LastLook,
     layout::{INSTALLERS, Layout, STATIC_PODS},
     machines::{Damage, Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
-    restore::{RESTORE, Restore},
+    restore::{Database, Databases, RESTORE, Restore},
     sample::{PROXY, Response, Sample, Via},
     usage::{Resource, Usage},
 };

@@ -1,6 +1,9 @@
 //! The record of a restore that has begun. Each of its nodes keeps it until the end.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
+use upkeep_etcd::snapshot::{Contents, Position};
 
 /// The path on a node.
 pub const RESTORE: &str = "/etc/kubernetes/kubectl-upkeep/restore.json";
@@ -43,3 +46,13 @@ mod tests {
         assert_eq!(json!(restore), stored.parse::<Value>().unwrap());
     }
 }
+
+/// The file `member/snap/db` of a node.
+#[derive(Debug, Clone, Default)]
+pub struct Database {
+    pub contents: Contents,
+    pub position: Position,
+}
+
+/// By the names of their nodes, or why one cannot be read.
+pub type Databases = BTreeMap<String, Result<Database, String>>;

@@ -10,7 +10,7 @@ use super::refusal;
 use crate::{
     advisories,
     decide::{Diagnosis, Row, State, Verdict, advice::Owner, host, own_command},
-    facts::{Facts, Layout, Local, MANIFESTS, Manifest, flag},
+    facts::{Databases, Facts, Layout, Local, MANIFESTS, Manifest, flag},
 };
 
 /// The largest lag of a member that is in sync, in raft entries. etcd itself accepts a tenth of the whole log.
@@ -35,6 +35,8 @@ pub struct Cluster {
     pub is_stacked: bool,
     /// Of the API server. Only read for the removal of a member.
     pub clients: Clients,
+    /// Only read for a recovery without a quorum.
+    pub databases: Databases,
     /// Why members do not run, and the next step.
     pub causes: Vec<(String, String)>,
     pub is_disputed: bool,
@@ -126,6 +128,7 @@ impl Cluster {
             has_list: facts.samples.iter().any(|sample| sample.local_list().is_some()),
             is_stacked: facts.is_stacked(),
             clients: Clients::default(),
+            databases: Databases::new(),
             causes: diagnosis
                 .findings
                 .iter()

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use upkeep::{Error, Result};
 
-use super::{Node, Planner, Task};
+use super::{Node, Planner, Task, restarts::with_old_certificates};
 use crate::{
     decide::chain,
-    facts::control_plane::{COMPONENTS, LEAVES, Query},
+    facts::control_plane::{API_SERVER, COMPONENTS, Query},
 };
 
 /// For so long after the last repair, a control plane can still be starting, and electing its leaders.
@@ -124,7 +124,7 @@ impl Planner<'_> {
     }
 
     /// The pods that hold old certificates or connections. An empty list ends the back-off of one that has crashed.
-    fn to_restart(&self, node: &Node, is_rewound: bool) -> Option<Vec<&'static str>> {
+    fn to_restart(&self, node: &Node, is_rewound: bool) -> Option<Vec<String>> {
         let (plane, tasks) = (&node.local.control_plane, self.tasks(node));
         let has_waited: bool =
             self.plan.steps.is_empty() && (self.history.steps.is_empty() || self.history.elapsed > PROMPTLY);
@@ -136,24 +136,18 @@ impl Planner<'_> {
                 .get(COMPONENTS[0])
                 .is_some_and(|started| plane.now - started > 60)
             && matches!(plane.answers.get(&Query::Ready), Some(Err(why)) if why.contains("[-]etcd"));
-        let is_stale = |name: &&'static str| {
-            let is_issued = tasks
+        let mut names: Vec<String> = with_old_certificates(&node.local, &tasks);
+        for name in COMPONENTS {
+            let has_old_view: bool = is_rewound || (misses_etcd && name == API_SERVER);
+            if has_old_view && names.iter().all(|known| known != name) {
+                names.push(name.to_owned());
+            }
+        }
+        names.retain(|name| {
+            !tasks
                 .iter()
-                .any(|task| matches!(task, Task::Issue(all) if all.iter().any(|one| one.leaf.holder == *name)));
-            let mut written = LEAVES
-                .iter()
-                .filter(|leaf| leaf.holder == *name)
-                .filter_map(|leaf| plane.written.get(leaf.file));
-            let is_older = plane
-                .started
-                .get(*name)
-                .is_some_and(|started| written.any(|time| (started + 3..=plane.now).contains(time)));
-            (is_rewound || is_issued || is_older || (misses_etcd && *name == COMPONENTS[0]))
-                && !tasks
-                    .iter()
-                    .any(|task| matches!(task, Task::Restart(names) if names.contains(name)))
-        };
-        let names: Vec<&'static str> = COMPONENTS.into_iter().filter(is_stale).collect();
+                .any(|task| matches!(task, Task::Restart(done) if done.contains(name)))
+        });
         let is_late: bool = has_waited
             && COMPONENTS
                 .iter()

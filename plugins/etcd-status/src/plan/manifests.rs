@@ -1,9 +1,14 @@
 //! Manifests that were moved aside. Among several copies, the one that was moved last returns.
 
+use std::{collections::BTreeSet, path::Path};
+
 use upkeep::ui::list;
 
 use super::{Node, Planner, Task};
 use crate::facts::{MANIFESTS, Manifest, STATIC_PODS};
+
+/// One `mv` moves its files within so many seconds.
+const ONE_MOVE: u64 = 2;
 
 impl Planner<'_> {
     pub fn put_back(&mut self, node: &Node) {
@@ -41,6 +46,17 @@ impl Planner<'_> {
                     chosen.path,
                     other.path,
                     Vec::from_iter(differences).join(", and ")
+                ));
+            }
+        }
+        for pod in node.local.control_plane.pods_aside() {
+            let is_beside: bool = files
+                .iter()
+                .any(|file| Path::new(file).parent() == Some(Path::new(pod.folder())));
+            if pod.is_system && is_beside && !files.contains(&pod.path) {
+                self.plan.warnings.push(format!(
+                    "on node {}, {} stays: it was not moved together with the others",
+                    node.name, pod.path
                 ));
             }
         }
@@ -84,9 +100,22 @@ impl Node {
                 && !STATIC_PODS.contains(&name.as_str())
                 && !self.has_file(MANIFESTS, name)
         });
-        extra
-            .map(|name| format!("{folder}/{name}"))
-            .chain(best.map(|copy| copy.path.clone()))
-            .collect()
+        let mut others: BTreeSet<String> = extra.map(|name| format!("{folder}/{name}")).collect();
+        others.extend(best.clone().flat_map(|copy| self.moved_together(copy)));
+        others.into_iter().chain(best.map(|copy| copy.path.clone())).collect()
+    }
+
+    /// The pods that the same command has moved. Their folder can have other files, as after `mv manifests/* /root`.
+    fn moved_together(&self, copy: &Manifest) -> Vec<String> {
+        let plane = &self.local.control_plane;
+        let is_together = |folder: &str, time: i64| folder == copy.folder() && time.abs_diff(copy.modified) <= ONE_MOVE;
+        let is_backup: bool = plane
+            .manifests
+            .iter()
+            .any(|(name, all)| plane.has(name) && all.iter().any(|other| is_together(other.folder(), other.modified)));
+        let pods = plane
+            .pods_aside()
+            .filter(|pod| !is_backup && is_together(pod.folder(), pod.moved));
+        pods.map(|pod| pod.path.clone()).collect()
     }
 }

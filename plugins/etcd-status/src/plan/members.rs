@@ -95,6 +95,17 @@ impl Planner<'_> {
                         .hint("with --sudo, the nodes resolve its name"),
                 );
             }
+            // kube-vip loses its Lease with that API server, and then moves the address itself.
+            if let Some(held) = self.cluster.clients.held_on(node, &own)
+                && !held.is_balanced
+                && held.keeper.as_deref() != Some("kube-vip")
+            {
+                let why: String = format!(
+                    "the API server of node {node} needs this member, and {}",
+                    held.evidence()
+                );
+                return Err(Error::refused(why).hint(held.hint()));
+            }
             self.plan.warnings.push(format!(
                 "the API server on the node of {} stops working, because it uses only this member",
                 peer.name

@@ -6,10 +6,12 @@
 mod certificates;
 mod cluster;
 mod control_plane;
+mod copies;
 mod goal;
 mod manifests;
 mod members;
 mod recover;
+mod restarts;
 mod restore;
 mod result;
 mod space;

@@ -6,6 +6,7 @@ use upkeep_etcd::{Member, metrics::Alarm};
 use super::{
     Action, Cluster, Node, Planner, Snapshot, Source, Task,
     cluster::{Life, Peer},
+    copies,
     goal::Joiner,
     refusal,
 };
@@ -79,7 +80,9 @@ impl Restoring {
             Source::Database(_) => {
                 let own: &str = stopped_voter(cluster, from, stored)?;
                 peer_urls.sort_by_key(|url| url != own);
-                warnings.push(format!("only the database of {from} is restored: it lacks what only its log has, usually the writes of the last 100 ms"));
+                if compare(cluster, from, &mut warnings)? == Rank::Latest {
+                    warnings.push(format!("only the database of {from} is restored: it lacks what only its log has, usually the writes of the last 100 ms"));
+                }
                 0
             }
             Source::Survivor => {
@@ -92,6 +95,7 @@ impl Restoring {
             .members
             .iter()
             .filter_map(|peer| peer.revision)
+            .chain(copies::ranked(cluster).iter().map(|one| one.revision))
             .fold(revision, i64::max);
         if snapshot.is_some() && newest > revision {
             let state = if cluster.margin().has_quorum() {
@@ -183,10 +187,28 @@ fn survivor<'a>(cluster: &'a Cluster, from: &str, warnings: &mut Vec<String>) ->
             peer.name
         )));
     }
-    if let Some(best) = cluster.ranked().first().filter(|best| best.index > peer.index) {
-        warnings.push(format!("{} can have later data than {}", best.name, peer.name));
-    }
+    compare(cluster, &peer.name, warnings)?;
     Ok(peer)
+}
+
+#[derive(PartialEq, Eq)]
+enum Rank {
+    Latest,
+    Behind,
+}
+
+/// Shows the data of the chosen member beside all others.
+fn compare(cluster: &Cluster, name: &str, warnings: &mut Vec<String>) -> Result<Rank> {
+    copies::check_no_majority(cluster)?;
+    warnings.extend(copies::lines(cluster));
+    let Some(best) = copies::later_than(cluster, name) else {
+        return Ok(Rank::Latest);
+    };
+    warnings.push(format!(
+        "{0} can have later data than {name}: --from={0} keeps them",
+        best.name
+    ));
+    Ok(Rank::Behind)
 }
 
 /// Without a trusted member list: all that the snapshot or any manifest names.

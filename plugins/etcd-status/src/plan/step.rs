@@ -59,7 +59,7 @@ pub enum Task {
     SwapOff,
     Issue(Vec<Issued>),
     /// Ends these static pods, and restarts the kubelet, which then starts all without a delay.
-    Restart(Vec<&'static str>),
+    Restart(Vec<String>),
     /// Restarts the other kubelets, kube-proxy and DNS, whose caches are ahead of the restored data.
     RestartWatchers,
     /// The path of `--etcdutl`.

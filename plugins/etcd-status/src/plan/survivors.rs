@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 
 use upkeep::Error;
 
-use super::{Cluster, Node, cluster::Peer, restore::old_members};
+use super::{Cluster, Node, cluster::Peer, copies, restore::old_members};
 use crate::{
     decide::{advice, own_command},
-    facts::{Damage, Layout},
+    facts::Layout,
 };
 
 impl Cluster {
@@ -43,14 +43,7 @@ impl Cluster {
             return error.hint("enough members have their data, so do not restore: correct the cause, and re-run");
         }
         let ranked = self.ranked();
-        for (place, peer) in ranked.iter().enumerate() {
-            let (index, revision) = (peer.index.unwrap_or_default(), peer.revision.unwrap_or_default());
-            error = error.caused_by(format!(
-                "survivor {}: {}, with raft index {index} and revision {revision}",
-                place + 1,
-                peer.name
-            ));
-        }
+        error = copies::lines(self).into_iter().fold(error, Error::caused_by);
         let silent: Vec<&Peer> = self.voters().filter(|peer| !peer.answers).collect();
         for peer in silent.iter().filter(|peer| self.node_of(peer).is_none()) {
             error = error.hint(format!(
@@ -70,18 +63,8 @@ impl Cluster {
         if !self.has_list && !ranked.is_empty() {
             return error.hint("no survivor has returned the member list, which a restore needs: re-run");
         }
-        let stopped = self
-            .nodes
-            .iter()
-            .find(|node| node.local.has_data() && node.local.damage() != Some(Damage::Database));
-        let from = format!(
-            "--from={}",
-            ranked
-                .first()
-                .map(|peer| &peer.name)
-                .or(stopped.map(|node| &node.name))
-                .map_or("FILE", String::as_str)
-        );
+        let best: Option<copies::Survivor> = copies::ranked(self).into_iter().next();
+        let from = format!("--from={}", best.as_ref().map_or("FILE", |best| &best.name));
         let unread = silent
             .iter()
             .filter(|peer| peer.member.is_started() && self.node_of(peer).is_none());

@@ -3,6 +3,7 @@
 use serde::Serialize;
 use upkeep::{
     Error,
+    machine::DISABLE_FSTAB_SWAP,
     ui::{Ui, escape, human_bytes},
 };
 
@@ -72,7 +73,7 @@ fn task_words(task: &Task) -> (String, String) {
         Task::StartRuntime(unit) => (format!("start {unit}"), format!("{unit} started")),
         Task::SwapOff => both(
             "turn swap off until the next boot: the kubelet does not start with it",
-            "swap turned off; 'systemctl mask swap.target' there keeps it off",
+            &format!("swap turned off; '{DISABLE_FSTAB_SWAP}; systemctl mask swap.target' there keeps it off"),
         ),
         Task::Issue(all) => {
             let group = |alike: &[Issued]| {
@@ -93,7 +94,7 @@ fn task_words(task: &Task) -> (String, String) {
             )
         }
         Task::Restart(names) => {
-            let names: String = [&["kubelet"], &names[..]].concat().join(", ");
+            let names: String = [&["kubelet".to_owned()], &names[..]].concat().join(", ");
             (format!("restart {names}"), format!("{names} restarted"))
         }
         Task::RestartWatchers => both(

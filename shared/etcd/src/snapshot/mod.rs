@@ -1,12 +1,14 @@
 //! Snapshot files: the database of a member, followed by its SHA-256.
 
 mod bolt;
+mod position;
 
 use std::io::{Error, ErrorKind, Read, Result, Seek};
 
 use ring::digest::{Context, SHA256, SHA256_OUTPUT_LEN};
 
 use self::bolt::Database;
+pub use self::position::Position;
 use crate::{Member, StoredMember};
 
 /// Checks the SHA-256 at the end of a stream of unknown length.

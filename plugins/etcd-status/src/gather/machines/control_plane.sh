@@ -30,8 +30,22 @@ copies() { # name
 	done
 }
 
+# Manifests of other pods in the same places, with the time of their last move; and when such static pods have started.
+other_pods() {
+	find /etc/kubernetes/ /root /tmp -maxdepth 2 \( ! -user 0 -o -name '.*' -o -name "*$newline*" \) -prune -o -type f -size -32k \
+		\( -name '*.y*ml' -o -name '*.json' \) -exec grep -lE '^(kind| *"kind"): *"?Pod"?,? *$' {} + |
+		grep -vE '/(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)[^/]*$' | head -n 40 |
+		while read -r path; do section pod "$(stat -c %Z -- "$path") $path" "$(cat -- "$path")"; done
+	for logs in /var/log/pods/*; do
+		name=${logs#*_}
+		case $name in *_*-* | etcd-* | kube-apiserver-* | kube-controller-manager-* | kube-scheduler-*) continue ;; esac
+		started "${name%_*}" "$(static_processes "${name%_*}" | head -n 1)"
+	done
+}
+
 client_certificate() { # kubeconfig
-	sed -n 's/^ *client-certificate-data: *//p' "$1" | base64 -d | cat - "$(sed -n 's/^ *client-certificate: *//p' "$1")" |
+	user=$(current_user "$1") file=$(printf '%s\n' "$user" | sed -n 's/^ *client-certificate: *//p')
+	printf '%s\n' "$user" | sed -n 's/^ *client-certificate-data: *//p' | base64 -d | (cd "${1%/*}" && cat - "$file") |
 		sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'
 }
 
@@ -61,7 +75,8 @@ control_plane() {
 	copies etcd
 	[ -r /etc/kubernetes/kubelet.conf ] || return
 	kubelet_and_runtime
-	section endpoint '' "$(sed -n 's/^ *server: *//p' /etc/kubernetes/admin.conf)"
+	section endpoint '' "$(current_user /etc/kubernetes/admin.conf | sed -n 's/^ *server: *//p')"
+	other_pods
 	for path in /etc/kubernetes/*.conf; do section file "$(stat -Lc %Y -- "$path") $path" "$(client_certificate "$path")"; done
 	for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
 		[ $name = etcd ] || [ -e /etc/kubernetes/manifests/$name.yaml ] || copies $name

@@ -1,5 +1,6 @@
 //! Reads control plane nodes by SSH, and queries etcd through them.
 
+pub mod database;
 pub mod queries;
 mod raw;
 mod script;
@@ -14,6 +15,7 @@ use upkeep_etcd::{
     client::{Client, Handshakes},
 };
 
+pub use self::raw::data_folder;
 use self::{
     raw::Raw,
     script::{PATHS, READ},

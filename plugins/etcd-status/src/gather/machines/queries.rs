@@ -15,13 +15,14 @@ use crate::{
 /// Each line of the input has a kubeconfig, a path, and perhaps another server.
 const ASK: Script = Script::new(concat!(
     upkeep::prelude!(),
-    r#"export NO_PROXY='*' no_proxy='*'
-while read -r file path server; do
+    r#"while read -r file path server; do
     text=$(kubectl --kubeconfig="/etc/kubernetes/$file" --server="$server" --request-timeout=4s get --raw "$path" 2>&1 </dev/null) ||
         { section failed '' "$text"; break; }
     section answer '' "$text"
 done"#
 ));
+/// For so many seconds, a file counts as one that this run has renewed.
+const RECENT: i64 = 600;
 const LEASES: &str = "/apis/coordination.k8s.io/v1/namespaces";
 
 /// `others` are the addresses of control plane nodes that SSH has not read.
@@ -67,6 +68,19 @@ pub async fn ask(host: &Host, local: &mut Local, others: &[String]) {
         ),
         (Query::Node, format!("{KUBELET} /api/v1/nodes/{node}")),
     ];
+    if plane.endpoint.starts_with("https://") {
+        queries.insert(1, (Query::Endpoint, format!("{KUBELET} /api {}", plane.endpoint)));
+    }
+    if local
+        .certificate("admin.conf")
+        .is_some_and(|own| own.subject == "kubernetes-admin")
+        && plane
+            .written
+            .get("admin.conf")
+            .is_some_and(|written| plane.now - written < RECENT)
+    {
+        queries.push((Query::Admin, format!("admin.conf /api/v1/nodes/{node}")));
+    }
     queries.extend(
         others
             .iter()

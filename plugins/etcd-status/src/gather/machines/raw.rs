@@ -9,7 +9,8 @@ use upkeep::ssh::{Section, sections};
 use upkeep::tls::{Shown, Tls, Trust, identity, roots};
 use upkeep_etcd::client::Handshakes;
 
-use self::manifest::manifest;
+pub use self::manifest::data_folder;
+use self::manifest::{manifest, other_pod};
 use super::script::{CLIENT, FILE, LOGS, OUTPUT, PATHS};
 use crate::{
     facts::{
@@ -77,6 +78,7 @@ impl Raw {
                     .last_mut()
                     .into_iter()
                     .for_each(|flags| flags.extend(config::flags(&text).into_iter().take(FLAGS))),
+                "pod" => raw.control_plane.other_pods.extend(other_pod(&section.name, &text)),
                 "endpoint" => raw.control_plane.endpoint = text.into_owned(),
                 "started" => raw
                     .control_plane
@@ -321,14 +323,11 @@ fn plain_error(line: &str) -> String {
         .collect()
 }
 
-/// The names and sizes in the output of `ls -ln`.
+/// Each line has a size and a name.
 fn entries(text: &str) -> BTreeMap<String, u64> {
     let entry = |line: &str| {
-        let mut words = line.split_ascii_whitespace();
-        let size = words.nth(4)?.parse().ok()?;
-        // Month, day and time precede the name.
-        let name: Vec<&str> = words.skip(3).collect();
-        (!name.is_empty()).then(|| (name.join(" "), size))
+        let (size, name) = line.split_once(' ')?;
+        Some((name.to_owned(), size.parse().ok()?))
     };
     text.lines().filter_map(entry).collect()
 }

@@ -28,7 +28,7 @@ while read -r pattern; do
 		*/etcd.yaml) [ "$(stat -c %u -- "$path" "${path%/*}" 2>/dev/null)" = "0${newline}0" ] || continue ;;
 		esac
 		if [ -d "$path" ]; then
-			section folder "$path" "$(ls -lnA -- "$path" | head -n 2000)"
+			section folder "$path" "$(cd -- "$path" && stat -c '%s %n' -- * .[!.]* 2>/dev/null | head -n 2000)"
 			section disk "$path" "$(df -Pk -- "$path")"
 		elif [ -f "$path" ]; then
 			section file "$(stat -c %Y -- "$path") $path" "$(tail -c 32768 -- "$path")"

@@ -16,6 +16,7 @@ use crate::facts::{INSTALLERS, RESTORE};
 /// counts only if root owns it and its folder. Names with a line break would look like other sections.
 pub const READ: Script = Script::on_node(concat!(
     include_str!("processes.sh"),
+    include_str!("kubeconfig.sh"),
     include_str!("control_plane.sh"),
     include_str!("read.sh")
 ));

@@ -6,7 +6,7 @@ use k8s_openapi::api::core::v1::{HostPathVolumeSource, VolumeMount};
 use serde::Deserialize;
 
 use super::{FILE, File};
-use crate::facts::{MANIFESTS, Manifest, flag};
+use crate::facts::{MANIFESTS, Manifest, control_plane::OtherPod, flag};
 
 /// The part of a manifest that matters here.
 #[derive(Deserialize)]
@@ -19,6 +19,7 @@ struct StaticPod {
 #[derive(Default, Deserialize)]
 struct Metadata {
     name: Option<String>,
+    namespace: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -47,6 +48,66 @@ struct Container {
     mounts: Vec<VolumeMount>,
 }
 
+impl Container {
+    fn words(&self) -> Vec<String> {
+        [&self.command[..], &self.args].concat()
+    }
+
+    fn mount_of(&self, path: &str) -> Option<&VolumeMount> {
+        let above = self
+            .mounts
+            .iter()
+            .filter(|mount| Path::new(path).starts_with(&mount.mount_path));
+        above.max_by_key(|mount| mount.mount_path.len())
+    }
+}
+
+impl StaticPod {
+    /// Where a path of its first container is on the node.
+    fn on_node(&self, path: &str) -> Option<String> {
+        let mount: &VolumeMount = self
+            .spec
+            .containers
+            .first()?
+            .mount_of(path)
+            .filter(|mount| mount.sub_path.is_none())?;
+        let volume: &Volume = self.spec.volumes.iter().find(|volume| volume.name == mount.name)?;
+        let rest: &str = path
+            .trim_end_matches('/')
+            .strip_prefix(mount.mount_path.trim_end_matches('/'))?;
+        Some(format!(
+            "{}{rest}",
+            volume.host_path.as_ref()?.path.trim_end_matches('/')
+        ))
+    }
+}
+
+/// The folder of the node in which a static pod manifest of etcd keeps its data. Nothing if it shows none.
+pub fn data_folder(manifest: &str) -> Option<String> {
+    let pod: StaticPod = serde_yaml::from_str(manifest).ok()?;
+    pod.on_node(flag(&pod.spec.containers.first()?.words(), "data-dir")?)
+        .filter(|path| path.starts_with('/'))
+}
+
+/// `header` has a time and the path.
+pub(super) fn other_pod(header: &str, text: &str) -> Option<OtherPod> {
+    let (moved, path) = header.split_once(' ').filter(|_| text.len() <= FILE)?;
+    let pod: StaticPod = serde_yaml::from_str(text).ok()?;
+    Some(OtherPod {
+        path: path.to_owned(),
+        moved: moved.parse().ok()?,
+        name: pod.metadata.name?,
+        is_system: pod.metadata.namespace.as_deref() == Some("kube-system"),
+        mounts: pod
+            .spec
+            .volumes
+            .into_iter()
+            .filter_map(|volume| Some(volume.host_path?.path))
+            .take(64)
+            .collect(),
+    })
+}
+
 /// A manifest of the pod with this name.
 pub(super) fn manifest(name: &str, (path, file): (&String, &File)) -> Option<Manifest> {
     // The kubelet reads all files in its folder, whatever their names are.
@@ -59,30 +120,11 @@ pub(super) fn manifest(name: &str, (path, file): (&String, &File)) -> Option<Man
     if !is_usual && pod.metadata.name.as_deref() != Some(name) {
         return None;
     }
-    let container = pod.spec.containers.into_iter().next()?;
-    let command: Vec<String> = container.command.into_iter().chain(container.args).collect();
+    let container: &Container = pod.spec.containers.first()?;
+    let command: Vec<String> = container.words();
     let data = flag(&command, "data-dir").unwrap_or_default();
-    let mount = container
-        .mounts
-        .iter()
-        .filter(|mount| Path::new(data).starts_with(&mount.mount_path))
-        .max_by_key(|mount| mount.mount_path.len());
-    let on_node: Option<String> = mount.filter(|mount| mount.sub_path.is_none()).and_then(|mount| {
-        let host = pod
-            .spec
-            .volumes
-            .iter()
-            .find(|volume| volume.name == mount.name)?
-            .host_path
-            .as_ref()?;
-        Some(format!(
-            "{}{}",
-            host.path.trim_end_matches('/'),
-            data.trim_end_matches('/')
-                .strip_prefix(mount.mount_path.trim_end_matches('/'))?
-        ))
-    });
-    let has_mapped_data = mount.is_some() && on_node.as_deref() != Some(data.trim_end_matches('/'));
+    let on_node: Option<String> = pod.on_node(data);
+    let has_mapped_data = container.mount_of(data).is_some() && on_node.as_deref() != Some(data.trim_end_matches('/'));
     // With aliases, a small file can have a command of many megabytes.
     let length: usize = command.iter().map(String::len).sum();
     (length <= FILE).then(|| Manifest {
@@ -90,7 +132,7 @@ pub(super) fn manifest(name: &str, (path, file): (&String, &File)) -> Option<Man
         modified: file.modified,
         command,
         has_mapped_data,
-        image: container.image,
+        image: container.image.clone(),
         data: on_node.filter(|path| has_mapped_data && path.starts_with('/')),
     })
 }

@@ -39,11 +39,7 @@ fn a_node_that_runs_etcd() {
         ("units", "", "Id=kubelet.service\nActiveState=active"),
         ("client", "", "/usr/local/bin/etcdctl"),
         ("process", "", "etcd\n--name=cp1\n--data-dir=/data"),
-        (
-            "folder",
-            "/var/lib/etcd/",
-            "total 4\ndrwx------ 4 0 0 4096 Jan  1 00:00 member",
-        ),
+        ("folder", "/var/lib/etcd/", "4096 member"),
         (
             "disk",
             "/var/lib/etcd/",
@@ -176,4 +172,18 @@ fn docker_writes_its_log_as_json() {
         read(&[("file", &format!("1 {LOGS}cp1_1/etcd/0.log"), &log)]).log(),
         ["panic: damaged"]
     );
+}
+
+#[test]
+fn the_data_are_where_the_flag_and_the_mount_put_them() {
+    let folder = |flag: &str| {
+        data_folder(&format!(
+            "spec:\n  containers: [{{command: [etcd, --data-dir={flag}], volumeMounts: [{{name: d, mountPath: /data}}]}}]
+  volumes:\n  - name: d\n    hostPath:\n      path: /srv/etcd # moved"
+        ))
+    };
+    assert_eq!(folder("/data").as_deref(), Some("/srv/etcd"));
+    assert_eq!(folder("/data/new/").as_deref(), Some("/srv/etcd/new"));
+    assert_eq!(folder("/var/lib/etcd"), None);
+    assert_eq!(data_folder("spec: ["), None);
 }

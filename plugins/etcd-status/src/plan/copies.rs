@@ -1,0 +1,142 @@
+//! The copies of the data that a restore can take: those of running members, and the databases of stopped ones.
+
+use std::{cmp::Reverse, fmt, time::Duration};
+
+use upkeep::{Error, Result, ui::human_duration};
+use upkeep_etcd::Member;
+
+use super::{Cluster, Node};
+use crate::{
+    decide::own_command,
+    facts::{Damage, Database},
+};
+
+/// The data of one voter.
+#[derive(Debug, Clone)]
+pub struct Survivor {
+    /// As `--from` takes it.
+    pub name: String,
+    pub index: u64,
+    pub revision: i64,
+    age: Option<Duration>,
+    is_running: bool,
+}
+
+impl fmt::Display for Survivor {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let state: &str = if self.is_running { "running" } else { "stopped" };
+        let age: String = match self.age {
+            Some(age) => format!("data from {} ago", human_duration(age)),
+            None => "data of unknown age".to_owned(),
+        };
+        write!(
+            f,
+            "{}, with raft index {} and revision {} ({state}, {age})",
+            self.name, self.index, self.revision
+        )
+    }
+}
+
+fn database<'a>(cluster: &'a Cluster, node: &Node) -> Option<&'a Database> {
+    let found: &Database = cluster.databases.get(&node.name)?.as_ref().ok()?;
+    (node.local.damage() != Some(Damage::Database)).then_some(found)
+}
+
+fn age(cluster: &Cluster, database: &Database) -> Option<Duration> {
+    let seconds: i64 = cluster.now.as_second().saturating_sub(database.position.heartbeat?);
+    Some(Duration::from_secs(seconds.try_into().ok()?))
+}
+
+fn is_voter(node: &Node, members: &[Member]) -> bool {
+    let mut urls = members
+        .iter()
+        .filter(|member| !member.is_learner)
+        .flat_map(|member| &member.peer_urls);
+    urls.any(|url| node.peer_url() == Some(url))
+}
+
+/// The latest data first. Among equal ones, a member that runs has shown that its data open.
+pub fn ranked(cluster: &Cluster) -> Vec<Survivor> {
+    let running = cluster.ranked().into_iter().map(|peer| {
+        let stored: Option<&Database> = cluster.node_of(peer).and_then(|node| database(cluster, node));
+        Survivor {
+            name: peer.name.clone(),
+            index: peer
+                .index
+                .max(stored.map(|stored| stored.position.index))
+                .unwrap_or_default(),
+            revision: peer
+                .revision
+                .max(stored.map(|stored| stored.contents.revision))
+                .unwrap_or_default(),
+            age: stored.and_then(|stored| age(cluster, stored)),
+            is_running: true,
+        }
+    });
+    let silent = cluster.nodes.iter().filter_map(|node| {
+        let stored: &Database = database(cluster, node)?;
+        let name: &String = match cluster.at(node.peer_url()?) {
+            Some(peer) if peer.answers => return None,
+            peer if cluster.has_list => &peer.filter(|peer| peer.votes)?.name,
+            _ => &node.name,
+        };
+        is_voter(node, &stored.contents.members).then(|| Survivor {
+            name: name.clone(),
+            index: stored.position.index,
+            revision: stored.contents.revision,
+            age: age(cluster, stored),
+            is_running: node.local.is_running,
+        })
+    });
+    let mut all: Vec<Survivor> = running.chain(silent).collect();
+    all.sort_by_key(|one| Reverse((one.index, one.revision)));
+    all
+}
+
+/// The ranking, and what is missing from it.
+pub fn lines(cluster: &Cluster) -> Vec<String> {
+    let places = (1..)
+        .zip(ranked(cluster))
+        .map(|(place, one)| format!("survivor {place}: {one}"));
+    let unread = cluster
+        .databases
+        .iter()
+        .filter_map(|(node, found)| Some(format!("the data of {node} are not ranked: {}", found.as_ref().err()?)));
+    places.chain(unread).collect()
+}
+
+/// The best survivor, if it has later data than this one.
+pub fn later_than(cluster: &Cluster, name: &str) -> Option<Survivor> {
+    let all: Vec<Survivor> = ranked(cluster);
+    let own: Option<u64> = all.iter().find(|one| one.name == name).map(|one| one.index);
+    all.into_iter().next().filter(|best| Some(best.index) > own)
+}
+
+/// Refuses a restore if members that are only stopped would bring the quorum back, with all writes.
+pub fn check_no_majority(cluster: &Cluster) -> Result<()> {
+    let Some(latest) = cluster
+        .databases
+        .values()
+        .flatten()
+        .max_by_key(|stored| stored.position.index)
+    else {
+        return Ok(());
+    };
+    let members: &[Member] = &latest.contents.members;
+    let can_start =
+        |node: &&Node| node.local.is_stopped() && !node.local.has_crashed() && database(cluster, node).is_some();
+    let voters = cluster.nodes.iter().filter(|node| is_voter(node, members));
+    let stopped: Vec<&str> = voters.filter(can_start).map(|node| node.name.as_str()).collect();
+    let need: usize = members.iter().filter(|member| !member.is_learner).count() / 2 + 1;
+    if stopped.is_empty() || stopped.len() + cluster.ranked().len() < need {
+        return Ok(());
+    }
+    let error = Error::refused(format!(
+        "etcd needs no restore: with the stopped {}, a majority of its members has sound data",
+        stopped.join(", ")
+    ));
+    Err(lines(cluster)
+        .into_iter()
+        .fold(error, Error::caused_by)
+        .hint(format!("to start them, run '{}'", own_command(&["recover"]))))
+}
