@@ -59,7 +59,7 @@ pub struct HostArgs {
     #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new())]
     keep_image: Vec<String>,
 
-    /// Ignore these failed checks: Swap, Services, Mounts, Kubelets, Endpoint, Kured, or a check of kubeadm join
+    /// Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint, Discovery, Kured, or a check of kubeadm join
     #[arg(long, value_name = "CHECK", value_delimiter = ',')]
     ignore_preflight_errors: Vec<String>,
 

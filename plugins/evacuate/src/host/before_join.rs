@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use serde_json::json;
+use serde_json::{Value, json};
 use upkeep::{Error, Result, ssh::Host, ui::list};
 
 use super::{
     Work,
     decide::{
-        join::{is_of_kubeadm, shared_files},
+        join::{is_of_kubeadm, is_shared, shared_files},
         manifests::{Carried, carried},
     },
     facts::{Manifests, Saved, Scene, Stage},
@@ -32,6 +32,9 @@ impl Work<'_> {
         let configuration = case.join_configuration(case.identified()?, &Saved::default(), "unused.0000000000000000");
         let output: Vec<u8> = machine::ask(&self.pinned(scene)?, &["preflight", &configuration.to_string()]).await?;
         case.check_preflight(&String::from_utf8_lossy(&output))?;
+        let words = ["discover", self.kubeadm.server.as_str()];
+        let failure: Vec<u8> = machine::ask_with(&self.pinned(scene)?, &words, self.kubeadm.ca.as_bytes()).await?;
+        case.check_discovery(String::from_utf8_lossy(&failure).trim())?;
         if scene.is_control_plane(self.options) {
             for one in self.control_plane_files(scene).await?.1 {
                 let origin: &str = if one.is_borrowed {
@@ -63,23 +66,7 @@ impl Work<'_> {
             true => machine::manifests(&host, &["archived_manifests"], &archive(saved.archive.as_deref())?).await?,
             false => machine::manifests(&host, &IN_USE, b"").await?,
         };
-        let flags = if machine.api_server_flags.is_empty() {
-            &saved.api_server_flags
-        } else {
-            &machine.api_server_flags
-        };
-        let join = case.join_configuration(
-            machine,
-            &Saved {
-                is_control_plane: true,
-                api_server_flags: flags.clone(),
-                ..Saved::default()
-            },
-            "",
-        );
-        let init = json!({"apiVersion": self.kubeadm.cluster["apiVersion"], "kind": "InitConfiguration",
-            "localAPIEndpoint": join["controlPlane"]["localAPIEndpoint"],
-            "nodeRegistration": {"name": scene.name, "criSocket": machine.cri_socket()}});
+        let init: Value = self.init_configuration(scene)?;
         let new: Manifests = machine::manifests(
             &host,
             &["new_manifests", &self.kubeadm.etcd_folder],
@@ -92,7 +79,9 @@ impl Work<'_> {
         let all: Vec<Carried> = carried(&own, &machine::manifests(&donor, &IN_USE, b"").await?, &new);
         let returns = |path: &str| {
             path.strip_prefix("/etc/kubernetes/").is_some_and(|file| {
-                is_of_kubeadm(file) || (is_saved && saved.extra_files.iter().any(|extra| extra == file))
+                is_of_kubeadm(file)
+                    || is_shared(file)
+                    || (is_saved && saved.extra_files.iter().any(|extra| extra == file))
             })
         };
         let files = all
@@ -107,6 +96,25 @@ impl Work<'_> {
                 .hint(format!("copy it there from node/{}", donor.node()))),
             None => Ok((keys, all)),
         }
+    }
+
+    /// With it, the phases of `kubeadm init` write the same files as the join of this node.
+    pub(super) fn init_configuration(&self, scene: &Scene) -> Result<Value> {
+        let case = self.case(scene, &[]);
+        let machine = case.identified()?;
+        let mut saved = Saved {
+            is_control_plane: true,
+            ..scene.saved.clone().unwrap_or_default()
+        };
+        if !machine.api_server_flags.is_empty() {
+            saved.api_server_flags.clone_from(&machine.api_server_flags);
+        }
+        let join: Value = case.join_configuration(machine, &saved, "");
+        Ok(
+            json!({"apiVersion": self.kubeadm.cluster["apiVersion"], "kind": "InitConfiguration",
+            "localAPIEndpoint": join["controlPlane"]["localAPIEndpoint"],
+            "nodeRegistration": {"name": scene.name, "criSocket": machine.cri_socket()}}),
+        )
     }
 
     /// An archive from another control plane node. It stays in memory.

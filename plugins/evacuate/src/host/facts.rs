@@ -10,7 +10,11 @@ use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Taint;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use upkeep::{endpoint::Clients, machine::DOCKERSHIM, ssh::HostError};
+use upkeep::{
+    endpoint::{Clients, Holder},
+    machine::DOCKERSHIM,
+    ssh::HostError,
+};
 
 use crate::facts::Ready;
 
@@ -59,7 +63,7 @@ pub struct Machine {
     /// `systemctl is-system-running`. Empty without systemd.
     pub state: String,
     /// What turns swap on at boot.
-    pub swap: Vec<String>,
+    pub swap: Vec<Swap>,
     pub is_swapping: bool,
     pub allows_swap: bool,
     pub mounts: Vec<Mount>,
@@ -97,7 +101,48 @@ pub struct Machine {
     pub server: String,
     /// The services and the switches of the kernel that are on.
     pub settings: BTreeSet<String>,
+    /// The units that are active or start on demand, and [`ENFORCING`].
+    pub available: BTreeSet<String>,
+    /// Those that are off until the next boot.
+    pub dormant: BTreeSet<String>,
+    pub holder: Holder,
+    pub cpus: Option<u64>,
+    /// In MiB.
+    pub memory: Option<u64>,
+    /// The names and values of all flags of its kubelet.
+    pub kubelet_words: Vec<String>,
+    /// Whether its kubelet knows `--pod-infra-container-image`.
+    pub has_pause_flag: bool,
+    pub certificate_names: CertificateNames,
+    /// Its manifest of etcd does not show where the data are, so `etcd_folder` is a guess.
+    pub has_unclear_etcd: bool,
 }
+
+/// The names and addresses in the certificates of servers, by their names in kubeadm: `etcd-peer`.
+pub type CertificateNames = BTreeMap<String, Vec<String>>;
+
+/// The mode of SELinux, as its configuration has it.
+pub const ENFORCING: &str = "SELINUX=enforcing";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Swap {
+    /// The device or file of an entry.
+    Fstab(String),
+    Unit(String),
+}
+
+/// What shows that a node works. The other pod is one of the cluster's DNS, on another node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Proof {
+    NewPod,
+    NodeToPod,
+    PodToPod,
+    PodToService,
+}
+
+/// The proofs that were tried, with the reasons of failures.
+pub type Proofs = BTreeMap<Proof, Result<(), String>>;
 
 /// How far an unfinished run has come on a machine.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -182,6 +227,11 @@ pub struct Reboot {
     /// Those of its [`Machine`].
     #[serde(default, rename = "v2.settings")]
     pub settings: BTreeSet<String>,
+    #[serde(default, rename = "v3.dormant", skip_serializing_if = "BTreeSet::is_empty")]
+    pub dormant: BTreeSet<String>,
+    /// Those that held before the reboot.
+    #[serde(default, rename = "v3.proofs", skip_serializing_if = "BTreeSet::is_empty")]
+    pub proofs: BTreeSet<Proof>,
 }
 
 /// What a join needs of the time before a reset. Stored in the backup.
@@ -205,6 +255,10 @@ pub struct Saved {
     pub kubelet_archive: Option<PathBuf>,
     pub kubelet_config: Value,
     pub server: String,
+    #[serde(rename = "v3.etcdFolder", skip_serializing_if = "Option::is_none")]
+    pub etcd_folder: Option<String>,
+    #[serde(rename = "v3.certificateNames", skip_serializing_if = "BTreeMap::is_empty")]
+    pub certificate_names: CertificateNames,
 }
 
 /// The static pods of kubeadm, by their names: `etcd`.
@@ -218,6 +272,8 @@ pub struct Images {
     pub used: Vec<String>,
     /// The names of the pause image in the settings of the runtime and the kubelet.
     pub pause: Vec<String>,
+    /// Docker's containerd store gives each tag a digest, also that of an image which was built or loaded.
+    pub hides_origin: bool,
 }
 
 #[derive(Debug, Clone, Default, Serialize)]

@@ -9,6 +9,7 @@ use upkeep::{Error, Result, ssh::HostError, ui::list};
 use super::{
     Permitted,
     before_join::archive,
+    decide::kept::add_names,
     facts::{Saved, Scene},
     machine,
 };
@@ -44,6 +45,7 @@ impl Permitted<'_> {
         }
         if saved.is_control_plane {
             self.act(scene, &["unpack"], &keys).await?;
+            self.issue_certificates(scene, &saved).await?;
         }
         let token = self.run.patiently(name, async || self.create_token(name).await).await?;
         let cluster =
@@ -99,6 +101,14 @@ impl Permitted<'_> {
         Err(Error::failed(format!("kubeadm join failed on node/{name}"))
             .caused_by(why)
             .hint(hint))
+    }
+
+    /// A join would give them only the names in `kubeadm-config`.
+    async fn issue_certificates(&self, scene: &Scene, saved: &Saved) -> Result<()> {
+        let mut cluster = self.kubeadm.cluster.clone();
+        let words: Vec<&str> = [vec!["issue"], add_names(&mut cluster, &saved.certificate_names)].concat();
+        let configuration: String = format!("{}\n---\n{cluster}\n", self.init_configuration(scene)?);
+        self.act(scene, &words, configuration.as_bytes()).await.map(drop)
     }
 
     /// The kubelet takes it over. So the scheduler never sees the node without its taints.
@@ -163,6 +173,9 @@ impl Permitted<'_> {
             }))
         };
         self.wait(name, "start its static pods", late).await?;
+        if self.drain.names.len() > 1 {
+            super::proofs::after_join(self, scene).await?;
+        }
         if let Some(saved) = scene
             .saved
             .as_ref()

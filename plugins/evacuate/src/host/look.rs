@@ -124,8 +124,10 @@ impl Work<'_> {
     pub(super) async fn idle_machine(&self, scene: &Scene) -> std::result::Result<Machine, HostError> {
         let (host, socket) = (&self.host(scene), scene.saved.as_ref().map_or("", Saved::socket));
         let (mut wait, said) = (self.run.waiting(), "a step of another run is still at work");
+        let saved: Option<&String> = scene.saved.as_ref().and_then(|saved| saved.etcd_folder.as_ref());
+        let etcd: &str = saved.unwrap_or(&self.kubeadm.etcd_folder);
         loop {
-            if let Some(machine) = machine::read(host, self.options, socket).await? {
+            if let Some(machine) = machine::read(host, self.options, socket, etcd).await? {
                 return Ok(machine);
             }
             let busy = |_| {

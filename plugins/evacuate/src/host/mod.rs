@@ -15,6 +15,7 @@ mod look;
 mod machine;
 mod power;
 mod preview;
+mod proofs;
 mod prune;
 mod records;
 mod report;
@@ -23,7 +24,7 @@ mod steps;
 mod token;
 mod waiting;
 
-use std::{cell::RefCell, ops::Deref};
+use std::{cell::RefCell, collections::BTreeSet, ops::Deref};
 
 use upkeep::{
     Exit, Result,
@@ -37,7 +38,7 @@ use upkeep::{
 
 use self::{
     decide::{Case, Next, Step},
-    facts::{Kubeadm, Scene},
+    facts::{Kubeadm, Proof, Scene},
     report::Report,
 };
 use crate::{
@@ -89,6 +90,8 @@ struct Job {
     done: Vec<Step>,
     /// Whether no step has run since `scene` was read.
     is_fresh: bool,
+    /// Those that held after the drain, once they were tried.
+    proofs: Option<BTreeSet<Proof>>,
 }
 
 /// # Errors

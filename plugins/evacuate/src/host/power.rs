@@ -1,30 +1,30 @@
 //! The request for a reboot or a shutdown, and the wait for its result.
 
+use std::{cell::Cell, collections::BTreeSet};
+
 use jiff::Timestamp;
 use upkeep::{
-    Result,
+    Error, Result,
     ssh::{HostError, Script},
 };
 
 use super::{
     Permitted,
-    decide::reboot::{is_off, missing},
-    facts::{Reboot, Scene},
-    machine,
+    decide::reboot::{dormant, is_off, missing},
+    facts::{Proof, Reboot, Scene},
+    machine, proofs,
 };
 use crate::{facts::Ready, rules::commands};
 
 impl Permitted<'_> {
     pub(super) async fn before_reboot(&self, scene: &Scene) -> Result<()> {
         let command = self.options.before_reboot.as_deref().unwrap_or_default();
-        let ended = self.act(scene, &["run_command"], command.as_bytes()).await;
-        ended
-            .map(drop)
-            .map_err(|error| error.reworded(|text| format!("--before-reboot: {text}")))
+        let ended = machine::run_command(self.permit, self.pinned(scene)?, command).await;
+        ended.map_err(|error| Error::from(error).reworded(|text| format!("--before-reboot: {text}")))
     }
 
     /// `verb` is that of systemctl.
-    pub(super) async fn request(&self, scene: &Scene, verb: &str) -> Result<Reboot> {
+    pub(super) async fn request(&self, scene: &Scene, verb: &str, proofs: BTreeSet<Proof>) -> Result<Reboot> {
         let case = self.case(scene, &[]);
         let machine = case.identified()?;
         // A pod that was broken before must not stop the round. On a node that is not Ready, no pod is.
@@ -42,6 +42,8 @@ impl Permitted<'_> {
             since: Timestamp::now(),
             is_done: false,
             settings: machine.settings.clone(),
+            dormant: dormant(machine).cloned().collect(),
+            proofs,
         };
         self.store(scene, &record).await?;
         match machine::act(
@@ -66,23 +68,38 @@ impl Permitted<'_> {
 
     pub(super) async fn await_boot(&self, scene: &Scene) -> Result<()> {
         let (name, record) = (&scene.name, scene.reboot.clone().unwrap_or_default());
-        let lacks = async || match missing(&record, &self.node(name).await?, &self.residents(name).await?) {
-            None if record.has_member => self.missing_member(scene).await,
-            why => Ok(why),
+        let gained: Cell<Result<()>> = Cell::new(Ok(()));
+        let lacks = async || {
+            // A firewall that has returned can keep the node from ever becoming Ready.
+            if !record.dormant.is_empty()
+                && let Ok(now) = self.idle_machine(scene).await
+                && let Err(error) = self.case(scene, &[]).check_gains(&record, &now)
+            {
+                gained.set(Err(error));
+                return Ok(None);
+            }
+            match missing(&record, &self.node(name).await?, &self.residents(name).await?) {
+                None if record.has_member => self.missing_member(scene).await,
+                why => Ok(why),
+            }
         };
         self.wait(name, "return", lacks).await?;
+        gained.into_inner()?;
         self.run
             .patiently(name, async || {
                 self.case(scene, &[])
                     .check_settings(&record, &self.idle_machine(scene).await?)
             })
             .await?;
+        proofs::require(self, scene, &record.proofs).await?;
         self.store(
             scene,
             &Reboot {
                 is_done: true,
                 awaited: Vec::new(),
                 settings: Default::default(),
+                dormant: BTreeSet::new(),
+                proofs: BTreeSet::new(),
                 ..record
             },
         )

@@ -52,6 +52,7 @@ impl Work<'_> {
                         next,
                         done: Vec::new(),
                         is_fresh: false,
+                        proofs: None,
                     });
                 }
                 Err(error) => errors.push(error),

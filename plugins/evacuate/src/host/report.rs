@@ -132,7 +132,7 @@ pub fn planned(case: &Case<'_>, step: Step) -> String {
         Step::MoveLeader => "make another etcd member the leader",
         Step::Reboot => "reboot it",
         Step::Shutdown => "power it off",
-        Step::AwaitBoot => "wait for a new boot ID, Ready, and its DaemonSet and static pods",
+        Step::AwaitBoot => "wait for a new boot ID, Ready, its DaemonSet and static pods, and traffic",
         Step::AwaitOff => "wait until SSH and its kubelet no longer respond",
         Step::RemoveMember => &format!(
             "remove the etcd member {}",

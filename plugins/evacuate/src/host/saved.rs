@@ -12,7 +12,7 @@ use upkeep::{
 
 use super::{
     Work,
-    decide::join::extra_files,
+    decide::{join::extra_files, kept},
     facts::{ENDPOINT, Node, Saved, Scene, Stage},
     machine,
 };
@@ -46,7 +46,13 @@ impl Work<'_> {
             // Otherwise, an earlier backup has the complete files.
             if machine.stage != Stage::Changed || saved.archive.is_none() {
                 (saved.archive, saved.extra_files) = (Some(archive), extra_files(machine));
-                let files: Vec<u8> = machine::ask(&self.pinned(scene)?, &["pack_kubelet"]).await?;
+                let words: Vec<&str> = ["pack_kubelet"]
+                    .into_iter()
+                    .chain(kept::kubelet_files(machine))
+                    .collect();
+                let files: Vec<u8> = machine::ask(&self.pinned(scene)?, &words).await?;
+                saved.etcd_folder = machine.has_etcd_pod().then(|| machine.etcd_folder.clone());
+                saved.certificate_names = kept::certificate_names(scene, machine);
                 saved.kubelet_archive = Some(backup.save_file(&format!("machines/{name}.kubelet.tar.gz"), &files)?);
                 (saved.kubelet_config, saved.server) = (machine.kubelet_config.clone(), machine.server.clone());
                 (saved.kubelet_flags, saved.api_server_flags) =

@@ -1,10 +1,19 @@
 //! Makes the steps of one node.
 
+use std::net::SocketAddr;
+
 use etcd_status::Operation as EtcdOperation;
 use upkeep::{Error, Result, output::Format};
 
-use super::{Job, Permitted, decide::Step, facts::Scene, machine, report};
+use super::{Job, Permitted, decide::Step, facts::Scene, machine, proofs, report};
 use crate::{drive::removal::remove, rules::options::Options};
+
+impl Job {
+    /// They come directly after the drain, because `--before-reboot` can break the node too.
+    fn needs_proofs(&self, step: Step) -> bool {
+        self.proofs.is_none() && step != Step::Drain && self.next.steps.contains(&Step::Reboot)
+    }
+}
 
 impl Permitted<'_> {
     /// Makes steps until one is not wanted.
@@ -21,7 +30,13 @@ impl Permitted<'_> {
                 break;
             }
             self.permit.step().await?;
-            self.make(step, &mut job.scene).await?;
+            if job.needs_proofs(step) {
+                let held = async || proofs::before_reboot(self, &job.scene).await;
+                job.proofs = Some(self.run.patiently(&job.scene.name, held).await?);
+                job.is_fresh = false;
+                continue;
+            }
+            self.make(step, job).await?;
             self.report.borrow_mut().finish(&self.case(&job.scene, &job.done), step);
             if let Some(result) = report::result(step) {
                 self.ui.data(&format!("node/{} {result}", job.scene.name));
@@ -53,7 +68,8 @@ impl Permitted<'_> {
         Ok(())
     }
 
-    async fn make(&self, step: Step, scene: &mut Scene) -> Result<()> {
+    async fn make(&self, step: Step, job: &mut Job) -> Result<()> {
+        let (scene, proofs) = (&mut job.scene, job.proofs.clone().unwrap_or_default());
         let live = self.ui.live();
         if step.is_checked() {
             live.set(&format!(
@@ -69,8 +85,8 @@ impl Permitted<'_> {
             Step::Snapshot => self.snapshot(scene).await?,
             Step::BeforeReboot => self.before_reboot(scene).await?,
             Step::MoveLeader => self.operate(scene, EtcdOperation::MoveLeader(None)).await?,
-            Step::Reboot => scene.reboot = Some(self.request(scene, "reboot").await?),
-            Step::Shutdown => scene.reboot = Some(self.request(scene, "poweroff").await?),
+            Step::Reboot => scene.reboot = Some(self.request(scene, "reboot", proofs).await?),
+            Step::Shutdown => scene.reboot = Some(self.request(scene, "poweroff", proofs).await?),
             Step::AwaitBoot => self.await_boot(scene).await?,
             Step::AwaitOff => self.await_off(scene).await?,
             Step::RemoveMember => self.remove_member(scene).await?,
@@ -98,6 +114,7 @@ impl Permitted<'_> {
         let Some(member) = scene.member(self.options) else {
             return Ok(());
         };
+        self.release_endpoint(scene).await?;
         self.operate(scene, EtcdOperation::Remove(member.id.clone())).await
     }
 
@@ -116,17 +133,35 @@ impl Permitted<'_> {
         } else {
             ""
         };
-        let socket: String = machine.cri_socket();
-        let mut words: Vec<&str> = vec!["reset", &socket, data, case.virtual_ip().map_or("", String::as_str)];
-        words.extend(
-            scene
-                .saved
-                .iter()
-                .flat_map(|saved| &saved.extra_files)
-                .map(String::as_str)
-                .filter(|file| file.starts_with("manifests/")),
-        );
-        self.act(scene, &words, b"").await.map(drop)
+        self.release_endpoint(scene).await?;
+        self.act(scene, &["reset", &machine.cri_socket(), data], b"")
+            .await
+            .map(drop)
+    }
+
+    /// Stops the static pods that may hold the address of the endpoint, so that another node takes it.
+    async fn release_endpoint(&self, scene: &Scene) -> Result<()> {
+        let case = self.case(scene, &[]);
+        let manifests: Vec<&str> = case.other_manifests();
+        let Some(held) = case
+            .held()
+            .filter(|_| !manifests.is_empty() && !self.options.ignores("Endpoint"))
+        else {
+            return Ok(());
+        };
+        let url: String = match held.address.parse() {
+            Ok(address) if !self.options.operation.returns() => {
+                format!("https://{}", SocketAddr::new(address, held.port))
+            }
+            // The join needs only this server, and starts the pods again.
+            _ => self.kubeadm.server.clone(),
+        };
+        let words: Vec<&str> = [vec!["release", &held.address, &url], manifests].concat();
+        self.act(scene, &words, b"").await.map(drop).map_err(|error| {
+            error
+                .hint(held.hint())
+                .hint("to continue anyway, add --ignore-preflight-errors=Endpoint")
+        })
     }
 
     async fn clean_network(&self, scene: &Scene) -> Result<()> {

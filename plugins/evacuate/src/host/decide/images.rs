@@ -81,7 +81,9 @@ fn kept(image: &Image, images: &Images, patterns: &[String]) -> Option<&'static 
         ("in-use", is_in(&images.used)),
         (
             "imported",
-            !image.digests.iter().any(is_pulled) || !image.tags.iter().all(has_source),
+            !image.digests.iter().any(is_pulled)
+                || !image.tags.iter().all(has_source)
+                || (images.hides_origin && !image.tags.is_empty()),
         ),
     ];
     reasons

@@ -32,12 +32,11 @@ const CREATED: [&str; 11] = [
     "manifests/kube-scheduler",
 ];
 /// kubeadm sets these flags of the kubelet itself.
-const OWN_FLAGS: [&str; 6] = [
+const OWN_FLAGS: [&str; 5] = [
     "container-runtime",
     "container-runtime-endpoint",
     "network-plugin",
     "hostname-override",
-    "pod-infra-container-image",
     "register-with-taints",
 ];
 
@@ -57,6 +56,9 @@ pub fn shared_files(donor: &Machine, has_own_etcd: bool) -> Vec<&str> {
 
 /// Whether a join creates this file below `/etc/kubernetes`.
 pub fn is_of_kubeadm(file: &str) -> bool {
+    // A copy such as `manifests/etcd.yaml.old` must not return: the kubelet would run it.
+    let is_usual: bool =
+        file.starts_with("manifests/") || matches!(file.split_once('.'), Some((_, "crt" | "key" | "pub")));
     [
         "kubelet",
         "bootstrap-kubelet",
@@ -65,8 +67,12 @@ pub fn is_of_kubeadm(file: &str) -> bool {
         "scheduler",
     ]
     .contains(&file.trim_end_matches(".conf"))
-        || SHARED.contains(&stem(file))
-        || CREATED.contains(&stem(file))
+        || (is_usual && (is_shared(file) || CREATED.contains(&stem(file))))
+}
+
+/// Whether another control plane node gives it this file.
+pub fn is_shared(file: &str) -> bool {
+    SHARED.contains(&stem(file))
 }
 
 /// What a reset deletes and a join does not create: kube-vip and its kubeconfig, an encryption configuration.
@@ -138,6 +144,9 @@ impl Case<'_> {
                 .refusal(format!("its kubeadm 1.{minor} cannot join this cluster"))
                 .hint(format!("install kubeadm 1.{} there", releases.end() - 1)));
         }
+        if is_control_plane {
+            self.check_size(machine, next)?;
+        }
         if machine.is_socket_guessed && scene.node.is_none() {
             next.warnings.push(format!(
                 "nothing shows which runtime it has used, so it joins with {}; {CHOOSE_RUNTIME}",
@@ -192,6 +201,35 @@ impl Case<'_> {
             ));
         }
         Ok(())
+    }
+
+    /// kubeadm checks this only after its discovery, which needs a token.
+    fn check_size(&self, machine: &Machine, next: &mut Next) -> Result<()> {
+        for (name, found, least, unit) in [
+            ("NumCPU", machine.cpus, 2, "CPUs"),
+            ("Mem", machine.memory, 1700, "MiB of memory"),
+        ] {
+            if let Some(found) = found.filter(|found| *found < least) {
+                let why: String = format!(
+                    "kubeadm join would fail: a control plane needs {least} {unit}, and the machine has {found}"
+                );
+                self.check(next, name, why, "enlarge the machine")?;
+            }
+        }
+        Ok(())
+    }
+
+    /// `failure` is that of a request from the machine to the server in `cluster-info`, or empty.
+    pub fn check_discovery(&self, failure: &str) -> Result<()> {
+        if failure.is_empty() {
+            return Ok(());
+        }
+        self.check(
+            &mut Next::default(),
+            "Discovery",
+            format!("kubeadm join would not reach {}: {failure}", self.kubeadm.server),
+            "check the firewall of the node, and the server and the CA in the ConfigMap kube-public/cluster-info",
+        )
     }
 
     /// That of the machine, or after a reset the saved one.
@@ -251,6 +289,9 @@ impl Case<'_> {
         let minor = machine.kubeadm.unwrap_or_default();
         let mut flags: BTreeMap<String, String> = saved.kubelet_flags.clone();
         flags.retain(|name, _| !OWN_FLAGS.contains(&name.as_str()));
+        if !machine.has_pause_flag {
+            flags.remove("pod-infra-container-image");
+        }
         let (version, flags) = match minor {
             31.. => (
                 4,

@@ -5,8 +5,10 @@
 mod identity;
 pub mod images;
 pub mod join;
+pub mod kept;
 pub mod manifests;
 pub mod order;
+pub mod proofs;
 mod quorum;
 pub mod reboot;
 mod reset;
@@ -187,6 +189,17 @@ impl Case<'_> {
             .refusal(why)
             .hint(hint)
             .hint(format!("to continue anyway: '{}'", rerun([flag.as_str()]))))
+    }
+
+    /// The same for a node that has returned: its steps are done, and the next node does not begin.
+    fn stop(&self, name: &str, why: String, hint: &str) -> Result<()> {
+        let text: String = format!(
+            "--{} stops at node/{}: {why}",
+            self.options.operation.name(),
+            self.scene.name
+        );
+        self.check(&mut Next::default(), name, why, hint)
+            .map_err(|error| error.reworded(|_| text))
     }
 
     /// A command of a plugin that reaches nodes as this run does.

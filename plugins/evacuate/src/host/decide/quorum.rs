@@ -1,8 +1,11 @@
 //! Whether the control plane and etcd work without a node.
 
-use upkeep::{Result, endpoint::MOVE_IT};
+use upkeep::{
+    Result,
+    endpoint::{Held, MOVE_IT},
+};
 
-use super::{Case, Next};
+use super::{Case, Next, join::is_of_kubeadm};
 use crate::{
     facts::Ready,
     host::facts::{Member, Node},
@@ -62,19 +65,20 @@ impl Case<'_> {
             .collect()
     }
 
-    /// The address of the endpoint, if a static pod such as kube-vip may hold it on this machine.
-    pub fn virtual_ip(&self) -> Option<&String> {
-        self.scene
-            .saved
-            .as_ref()?
-            .extra_files
-            .iter()
-            .find(|file| file.starts_with("manifests/") && !self.options.ignores("Endpoint"))?;
-        self.scene
-            .read_machine()?
-            .addresses
-            .iter()
-            .find(|address| self.kubeadm.clients.uses(address) && !self.own_addresses().contains(address))
+    /// The address of the endpoint, if this machine holds it as a second one.
+    pub fn held(&self) -> Option<Held> {
+        self.kubeadm
+            .clients
+            .held_by(&self.scene.read_machine()?.holder, &self.own_addresses())
+    }
+
+    /// Those of static pods such as kube-vip.
+    pub fn other_manifests(&self) -> Vec<&str> {
+        let files = self.scene.read_machine().into_iter().flat_map(|machine| &machine.files);
+        files
+            .map(String::as_str)
+            .filter(|file| file.starts_with("manifests/") && !is_of_kubeadm(file))
+            .collect()
     }
 
     pub(super) fn check_endpoint(&self, next: &mut Next) -> Result<()> {
@@ -85,7 +89,24 @@ impl Case<'_> {
                 .warnings
                 .push(format!("{why}: the API server is down for them until it returns")),
             Some(why) => return Err(self.refusal(why).hint(MOVE_IT)),
-            None => {}
+            None => self.check_held(next)?,
+        }
+        Ok(())
+    }
+
+    fn check_held(&self, next: &mut Next) -> Result<()> {
+        let Some(held) = self.held() else { return Ok(()) };
+        let moves_when_off: bool = held.keeper.is_some() || !self.other_manifests().is_empty();
+        match self.options.operation {
+            Operation::Reboot | Operation::Shutdown if moves_when_off => {}
+            Operation::Reboot => next.warnings.push(format!(
+                "{}: the API server is down until that address returns",
+                held.evidence()
+            )),
+            // The run stops those pods first, and checks that the address moves.
+            Operation::Reset | Operation::Rejoin if !self.other_manifests().is_empty() => {}
+            Operation::Reset | Operation::Rejoin if held.is_balanced => {}
+            _ => self.check(next, "Endpoint", held.evidence(), &held.hint())?,
         }
         Ok(())
     }

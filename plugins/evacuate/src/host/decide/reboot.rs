@@ -1,11 +1,16 @@
 //! `--reboot` and `--shutdown`.
 
-use upkeep::{Result, ssh::HostError, ui::list};
+use upkeep::{
+    Result,
+    machine::DISABLE_FSTAB_SWAP,
+    ssh::HostError,
+    ui::{command, list},
+};
 
 use super::{Case, Next, Skip, Step, chosen, skipped};
 use crate::{
     facts::Ready,
-    host::facts::{Machine, Mount, Node, Reboot, Resident},
+    host::facts::{ENFORCING, Machine, Mount, Node, Reboot, Resident, Swap},
     rules::host::Operation,
 };
 
@@ -79,13 +84,32 @@ impl Case<'_> {
         })
     }
 
+    /// The boot of the next node would turn on the same.
+    pub fn check_gains(&self, record: &Reboot, now: &Machine) -> Result<()> {
+        let gained: Vec<&String> = record.dormant.intersection(&now.available).collect();
+        if let Some(first) = gained.first() {
+            let why: String = format!("its boot has turned on {}, which was off", list(&gained, 10));
+            let hint: String = format!(
+                "to keep it off, on this node and the next ones, as root: '{}'",
+                keep_off(first)
+            );
+            self.stop("Services", why, &hint)?;
+        }
+        Ok(())
+    }
+
     /// The next node would lose the same.
     pub fn check_settings(&self, record: &Reboot, now: &Machine) -> Result<()> {
-        let lost: Vec<&String> = record.settings.difference(&now.settings).collect();
+        self.check_gains(record, now)?;
+        let lost: Vec<&String> = record
+            .settings
+            .difference(&now.settings)
+            .filter(|name| !now.available.contains(*name))
+            .collect();
         if lost.is_empty() {
             return Ok(());
         }
-        self.check(&mut Next::default(), "Services", format!("its boot has lost {}", list(lost, 10)), "on this node and the next ones, enable such units, and write such settings to /etc/sysctl.d and /etc/modules-load.d")
+        self.stop( "Services", format!("its boot has lost {}", list(lost, 10)), "on this node and the next ones, enable such units, and write such settings to /etc/sysctl.d and /etc/modules-load.d")
     }
 
     fn check_return(&self, machine: &Machine, next: &mut Next) -> Result<()> {
@@ -110,13 +134,22 @@ impl Case<'_> {
             )?;
         }
         // The distributions allow swap.
-        if !machine.swap.is_empty() && !machine.allows_swap && kubelet.is_some_and(|unit| unit.name == "kubelet") {
-            let why = format!(
-                "its kubelet would not start, because swap is turned on at boot: {}",
-                list(&machine.swap, 3)
-            );
-            self.check(next, "Swap", why, "on the node, as root: 'systemctl mask swap.target'")?;
+        if !machine.allows_swap && kubelet.is_some_and(|unit| unit.name == "kubelet") {
+            for swap in &machine.swap {
+                let (source, step) = match swap {
+                    Swap::Fstab(device) => (format!("{device} in /etc/fstab"), DISABLE_FSTAB_SWAP.to_owned()),
+                    Swap::Unit(unit) => (format!("the unit {unit}"), command("systemctl mask", [unit.as_str()])),
+                };
+                let why: String = format!("its kubelet would not start, because swap is turned on at boot: {source}");
+                self.check(next, "Swap", why, &format!("on the node, as root: '{step}'"))?;
+            }
         }
+        next.warnings.extend(dormant(machine).map(|name| {
+            format!(
+                "{name} is off, but a boot turns it on; to keep it off, on the node, as root: '{}'",
+                keep_off(name)
+            )
+        }));
         Ok(())
     }
 
@@ -143,6 +176,23 @@ impl Case<'_> {
             }
         }
         Ok(())
+    }
+}
+
+/// What a boot turns on, besides the kubelet and its runtime.
+pub fn dormant(machine: &Machine) -> impl Iterator<Item = &String> {
+    machine.dormant.iter().filter(|name| {
+        machine
+            .units
+            .iter()
+            .all(|unit| unit.name != name.trim_end_matches(".service"))
+    })
+}
+
+fn keep_off(name: &str) -> String {
+    match name {
+        ENFORCING => format!("setenforce 0; sed -i s/^{ENFORCING}/SELINUX=permissive/ /etc/selinux/config"),
+        unit => command("systemctl disable --now", [unit]),
     }
 }
 

@@ -203,6 +203,11 @@ impl Case<'_> {
                 "its machine has the CA of another cluster",
                 "check the context; or first reset it with the kubeconfig of that cluster",
             )
+        } else if machine.has_unclear_etcd {
+            (
+                "its manifest of etcd is invalid, or mounts no folder of the node at --data-dir",
+                "correct /etc/kubernetes/manifests/etcd.yaml there; or move it aside, and the dataDir of kubeadm-config counts",
+            )
         } else if machine.kubeadm.is_none() {
             ("its machine has no kubeadm", "install kubeadm there")
         } else if machine.socket.is_empty() {

@@ -135,7 +135,18 @@ fn a_reset_names_the_copies_that_it_keeps() {
 #[test]
 fn unfit_machines_and_clusters_are_refused() {
     type Change = fn(&mut Machine, &mut Kubeadm);
-    let cases: [(Operation, Change, &str); 16] = [
+    let cases: [(Operation, Change, &str); 19] = [
+        (Operation::Rejoin, |machine, _| machine.cpus = Some(1), "needs 2 CPUs"),
+        (
+            Operation::Rejoin,
+            |machine, _| machine.memory = Some(990),
+            "needs 1700 MiB",
+        ),
+        (
+            Operation::Reset,
+            |machine, _| machine.has_unclear_etcd = true,
+            "manifest of etcd is invalid",
+        ),
         (
             Operation::Reset,
             |machine, _| machine.is_local = true,
@@ -327,4 +338,55 @@ fn the_checks_of_kubeadm_have_to_finish() {
             "{output}"
         );
     }
+}
+
+#[test]
+fn a_digest_proves_no_pull_in_the_containerd_store_of_docker() {
+    for (hides_origin, wanted) in [(false, None), (true, Some("imported"))] {
+        let image = Image {
+            tags: vec!["built:1".to_owned()],
+            digests: vec!["built@sha256:ab".to_owned()],
+            ..Image::default()
+        };
+        let images = Images {
+            all: vec![image],
+            pause: vec!["pause".to_owned()],
+            hides_origin,
+            ..Images::default()
+        };
+        let judged = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| case.judge(images));
+        assert_eq!(judged.unwrap()[0].kept_because, wanted);
+    }
+}
+
+#[test]
+fn the_pause_image_stays_while_the_kubelet_knows_its_flag() {
+    let saved = Saved {
+        kubelet_flags: [("pod-infra-container-image".to_owned(), "mirror/pause".to_owned())].into(),
+        ..Saved::default()
+    };
+    for has_pause_flag in [true, false] {
+        let machine = Machine {
+            has_pause_flag,
+            ..Machine::default()
+        };
+        let file = decide(&scene(3), &kubeadm(), Operation::Rejoin, |case| {
+            case.join_configuration(&machine, &saved, "")
+        });
+        assert_eq!(file.to_string().contains("mirror/pause"), has_pause_flag);
+    }
+}
+
+#[test]
+fn a_similar_name_makes_no_file_of_kubeadm() {
+    assert!(
+        ["pki/etcd/server.crt", "pki/sa.pub", "manifests/etcd.yaml.old"]
+            .into_iter()
+            .all(join::is_of_kubeadm)
+    );
+    assert!(
+        !["pki/etcd/server.pem", "pki/ca.crt.old"]
+            .into_iter()
+            .any(join::is_of_kubeadm)
+    );
 }

@@ -23,28 +23,42 @@ unpack() { # files below /etc/kubernetes; data: the archive
 	tar -C /etc/kubernetes -xzpf - -- "$@"
 }
 
-mark() { mkdir -p /etc/kubernetes && echo "$1" >$stage && sync || exit; }
+mark() { mkdir -p /etc/kubernetes && echo "$1" >$stage && flush $stage /etc/kubernetes || exit; }
 
 finish() { rm -f $stage; }
 
-# A reset kills pods at once, and then their address stays.
-release() { # address, the manifests of other static pods
-	address=$1 tries=0
-	shift
-	(cd /etc/kubernetes && rm -f -- "$@")
-	while held=$(ip -o addr show to "$address") && [ "$held" ]; do
-		[ $((tries += 1)) -lt 120 ] || fail "it still has the address of the cluster: run 'ip addr del $(echo $held | cut -d ' ' -f 4) dev $(
-			echo $held | cut -d ' ' -f 2)' there; if a service holds it, add --ignore-preflight-errors=Endpoint"
-		sleep 0.5
-	done
+within_a_minute() { # a command that has to succeed
+	deadline=$(($(date +%s) + 60))
+	until "$@" 2>/dev/null; do [ "$(date +%s)" -lt $deadline ] && sleep 0.5 || return; done
+}
+
+lacks_address() { held=$(ip -o addr show to "$1") && [ -z "$held" ]; }
+
+# A reset kills pods at once, and then their address stays. If no other node takes the address, the pods start again.
+release() { # address, the URL that has to answer afterwards, the manifests of other static pods
+	address=$1 endpoint=$2 earlier=$(cat $stage 2>/dev/null)
+	shift 2
+	cd /etc/kubernetes && cp -a --parents -- "$@" "$work" || exit
+	to_the_end
+	mark changed
+	rm -f -- "$@"
+	if ! within_a_minute lacks_address "$address"; then
+		why="it keeps $address without its static pods"
+	elif ! within_a_minute reaches "$endpoint" --insecure; then
+		why="no other node answers at $endpoint"
+	else
+		return 0
+	fi
+	cp -a "$work/manifests/." manifests/ || exit
+	[ "$earlier" ] || finish
+	fail "$why; the pods start again"
 }
 
 # Without that phase, kubeadm leaves etcd and its data alone. Without a kubeconfig, it waits for no API server.
-reset() { # socket, the folder of etcd or nothing, and the arguments of release
+reset() { # socket, and the folder of etcd or nothing
 	find_socket "$1"
 	to_the_end
 	mark changed
-	[ -z "$3" ] || (shift 2 && release "$@") || exit
 	logged systemctl stop kubelet
 	# Old releases of kubeadm delete the content of a mount that is busy.
 	for path in $(cut -d ' ' -f 2 /proc/self/mounts | grep "^$(readlink -m /var/lib/kubelet)/" | sort -ru); do
@@ -76,6 +90,12 @@ keep_server() { # URL
 	sed -i "s|server: .*|server: $1|" /etc/kubernetes/kubelet.conf && logged systemctl restart kubelet
 }
 
+# A join keeps the certificates that exist.
+issue() { # their names in kubeadm; data: the configuration
+	cat >"$work/config"
+	for name; do logged kubeadm init phase certs "$name" --config "$work/config"; done
+}
+
 # The token is only in memory and in files below /run, never in the arguments of a program.
 join() { # the configuration, the kubeconfig for discovery, a flag, the arguments of the functions above, and patches as NAME=JSON
 	keep_kubelet_files "$4"
@@ -89,6 +109,7 @@ join() { # the configuration, the kubeconfig for discovery, a flag, the argument
 	for patch; do printf '%s\n' "${patch#*=}" >"patches/${patch%%=*}+json.json" || exit; done
 	logged kubeadm join --config config ${flag:+"$flag"}
 	keep_server "$server"
+	find /etc/kubernetes /var/lib/kubelet/pki /var/lib/kubelet/*.* -xdev -type f | while read -r file; do flush "$file"; done
 	mark joined
 }
 

@@ -72,6 +72,7 @@ pub fn parse(output: &[u8]) -> Result<Images, String> {
             .map(|container| container.image_ref)
             .chain(text(output, "docker").split_whitespace().map(str::to_owned))
             .collect(),
+        hides_origin: text(output, "docker-store").contains("io.containerd.snapshotter"),
         pause: text(output, "pause").lines().map(str::to_owned).collect(),
     })
 }

@@ -2,6 +2,18 @@
 
 stage=/etc/kubernetes/kubectl-upkeep.v1.stage
 
+# Without curl, it only opens a connection.
+reaches() { # URL of an API server, flags of curl
+	url=$1 server=${1#*//}
+	shift
+	if command -v curl >/dev/null; then
+		curl -qgsS --max-time 5 -o /dev/null "$@" -- "$url/livez"
+	else
+		case $server in *:*[0-9]) ;; *) server=$server:443 ;; esac
+		timeout 5 bash -c ': <"/dev/tcp/${0//[][]/}/$1"' "${server%:*}" "${server##*:}"
+	fi
+}
+
 main() {
 	if [ -w /run ] && ! lock_host 5 /run/kubectl-upkeep-host.lock; then
 		case $1 in identity | state) section busy '' yes && exit ;; esac

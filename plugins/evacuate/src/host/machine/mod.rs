@@ -1,5 +1,6 @@
 //! Reads and changes the machine of a node by SSH.
 
+mod boot;
 mod images;
 pub mod parse;
 
@@ -8,10 +9,10 @@ use std::time::Duration;
 use upkeep::{
     Error,
     maintenance::Permit,
-    ssh::{Host, HostError, Script},
+    ssh::{Host, HostError, Script, sections},
 };
 
-use super::facts::{Images, Machine, Manifests};
+use super::facts::{Images, Machine, Manifests, Proofs};
 use crate::rules::host::{HostOptions, Operation};
 
 const READ: Script = Script::on_node(concat!(
@@ -24,6 +25,7 @@ const ACT: Script = Script::on_node(concat!(
     include_str!("act.sh"),
     "with_words main"
 ));
+const TRAFFIC: Script = Script::on_node(include_str!("traffic.sh"));
 const READING: Duration = Duration::from_secs(60);
 
 /// Runs a function of `act.sh` on a pinned host.
@@ -31,13 +33,44 @@ pub async fn act(permit: Permit<'_>, host: Host, words: &[&str], data: &[u8]) ->
     host.call(ACT, words, data, permit.step_timeout.0).await
 }
 
+/// Runs a command of the user, with the variables of the login.
+pub async fn run_command(permit: Permit<'_>, host: Host, command: &str) -> Result<(), HostError> {
+    host.call(
+        ACT.in_login(),
+        &["run_command"],
+        command.as_bytes(),
+        permit.step_timeout.0,
+    )
+    .await
+    .map(drop)
+}
+
+/// Connects to DNS pods from the node, and from the pod with this UID unless that is empty.
+pub async fn traffic(host: &Host, pod: &str, addresses: &[String]) -> Result<Proofs, HostError> {
+    let words: Vec<&str> = [pod].into_iter().chain(addresses.iter().map(String::as_str)).collect();
+    let output: Vec<u8> = host.call(TRAFFIC, &words, b"", READING).await?;
+    let results = sections(&output).into_iter().filter_map(|section| {
+        let result = match section.content {
+            b"" => Ok(()),
+            why => Err(String::from_utf8_lossy(why).into_owned()),
+        };
+        Some((serde_json::from_value(section.kind.into()).ok()?, result))
+    });
+    Ok(results.collect())
+}
+
 /// Runs a function of `read.sh`.
 pub async fn ask(host: &Host, words: &[&str]) -> Result<Vec<u8>, HostError> {
-    host.call(READ, words, b"", READING).await
+    ask_with(host, words, b"").await
+}
+
+pub async fn ask_with(host: &Host, words: &[&str], data: &[u8]) -> Result<Vec<u8>, HostError> {
+    host.call(READ, words, data, READING).await
 }
 
 /// Nothing while a step of another run is at work. `socket` is that of the runtime before a reset, or empty.
-pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Option<Machine>, HostError> {
+/// `etcd` is the folder of the data, unless a manifest names another one.
+pub async fn read(host: &Host, options: &HostOptions, socket: &str, etcd: &str) -> Result<Option<Machine>, HostError> {
     let function = if options.operation == Operation::PruneImages {
         "identity"
     } else {
@@ -49,7 +82,10 @@ pub async fn read(host: &Host, options: &HostOptions, socket: &str) -> Result<Op
         &options.if_needed.to_string(),
         socket,
     ];
-    let output: Vec<u8> = ask(host, &words).await?;
+    let mut output: Vec<u8> = ask(host, &[&words[..], &[etcd]].concat()).await?;
+    if let Some(named) = parse::etcd_folder(&output).filter(|named| named != etcd) {
+        output = ask(host, &[&words[..], &[&named]].concat()).await?;
+    }
     let mut machine = parse::machine(&output);
     let has = |path: &str, id: &str| std::fs::read_to_string(path).is_ok_and(|own| own.trim() == id);
     machine.is_local = has("/proc/sys/kernel/random/boot_id", &machine.boot_id) && has("/etc/machine-id", &machine.id);

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use upkeep::ssh::sections;
+use upkeep::{endpoint::Holder, ssh::sections, tls::Shown};
 
-use crate::host::facts::{Machine, Manifests, Mount, Stage};
+use super::boot;
+use crate::host::facts::{CertificateNames, Machine, Manifests, Mount, Stage};
 
 /// The content of a section. Empty if it is missing.
 pub fn text(output: &[u8], kind: &str) -> String {
@@ -26,6 +27,7 @@ pub fn machine(output: &[u8]) -> Machine {
             Some((words.nth(1)?, words.nth(1)?.split('/').next()?.to_owned()))
         })
     };
+    let services = boot::services(&text("services"), &text("selinux"), &text("selinux-config"));
     Machine {
         common: upkeep::machine::Machine::from_sections(&sections(output)),
         is_local: false,
@@ -36,7 +38,7 @@ pub fn machine(output: &[u8]) -> Machine {
             .collect(),
         state: text("state").replace("offline", ""),
 
-        swap: lines("swap"),
+        swap: boot::swap(&text("fstab"), &text("swap-units"), &text("masked-swap")),
         is_swapping: has("swapping"),
         allows_swap: has("allows-swap"),
         mounts: text("mounts").lines().filter_map(mount).collect(),
@@ -50,7 +52,18 @@ pub fn machine(output: &[u8]) -> Machine {
         ca: text("ca"),
         kubelet_config: serde_yaml::from_str(&text("kubelet-config")).unwrap_or_default(),
         server: text("server"),
-        settings: lines("settings").into_iter().collect(),
+        settings: lines("switches").into_iter().chain(services.daemons).collect(),
+        available: services.available,
+        dormant: services.dormant,
+        holder: Holder::from_sections(&sections(output)),
+        cpus: text("cpus").parse().ok(),
+        memory: text("memory")
+            .split_whitespace()
+            .find_map(|word| Some(word.parse::<u64>().ok()? / 1024)),
+        kubelet_words: text("kubelet-words").split_whitespace().map(str::to_owned).collect(),
+        has_pause_flag: has("pause-flag"),
+        certificate_names: certificate_names(output),
+        has_unclear_etcd: has("etcd-manifest") && etcd_folder(output).is_none(),
         kubelet_flags: flags(&text("kubelet-flags")),
         api_server_flags: flags(&text("api-server")),
         etcd_folder: text("etcd-folder"),
@@ -70,6 +83,25 @@ pub fn machine(output: &[u8]) -> Machine {
             _ => Stage::Changed,
         },
     }
+}
+
+/// Where its manifest puts the data of etcd.
+pub fn etcd_folder(output: &[u8]) -> Option<String> {
+    etcd_status::data_folder(&text(output, "etcd-manifest"))
+}
+
+fn certificate_names(output: &[u8]) -> CertificateNames {
+    let files = sections(output)
+        .into_iter()
+        .filter(|section| section.kind == "certificate");
+    files
+        .filter_map(|file| {
+            Some((
+                file.name.replace('/', "-"),
+                Shown::all(file.content).into_iter().next()?.names,
+            ))
+        })
+        .collect()
 }
 
 pub fn manifests(output: &[u8]) -> Manifests {

@@ -9,16 +9,14 @@ require() {
 }
 
 # Units from /etc/fstab can be older than that file.
-swap_at_boot() {
-	[ "$(systemctl is-enabled swap.target)" != masked ] || return
-	while read -r device _ type options _ || [ "$device" ]; do
-		case $device,$type,$options, in '#'* | *,noauto,*) ;; *,swap,*) echo "$device in /etc/fstab" ;; esac
-	done </etc/fstab
+swap_units() {
 	for unit in /etc/systemd/system/*.*/*.swap /run/systemd/generator*/*.*/*.swap; do
 		[ -e "$unit" ] && ! grep -q SourcePath=/etc/fstab "$unit" || continue
-		[ "$(systemctl is-enabled "${unit##*/}")" = masked ] || echo "the unit ${unit##*/}"
+		printf '%s\n' "${unit##*/}"
 	done
 }
+
+masked_swap() { find /etc/systemd/system -maxdepth 1 -name '*swap*' -lname /dev/null -printf '%f\n'; }
 
 mounts() {
 	while read -r source path type options _; do
@@ -49,12 +47,23 @@ needs_reboot() {
 	fi
 }
 
-# What a boot can lose. Static units and those of D-Bus start on demand.
-settings() {
-	(cd /proc/sys && grep -x 1 net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-ip*tables | tr /: .=)
-	systemctl list-units --type=service --state=running --no-legend --plain | cut -d ' ' -f 1 | grep -v -e @ -e ^snapd | while read -r unit; do
-		case $(systemctl show -p Type -p UnitFileState -- "$unit") in *=dbus*) ;; *=enabled* | *=disabled*) echo "$unit" ;; esac
-	done
+switches() { cd /proc/sys && grep -x 1 net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-ip*tables | tr /: .=; }
+
+services() {
+	systemctl list-units --all --full --no-legend --plain | cut -d ' ' -f 1 | grep -E '^[^@]+\.(service|socket|timer|path)$' |
+		xargs -rd '\n' systemctl show -p Id -p Type -p ActiveState -p SubState -p UnitFileState -p Triggers -p WantedBy \
+			-p RemainAfterExit -p ConditionResult -p ConditionTimestampMonotonic --
+}
+
+# What a boot can change.
+boot_state() {
+	show fstab grep -w swap /etc/fstab
+	show swap-units swap_units
+	show masked-swap masked_swap
+	show switches switches
+	show services services
+	show selinux cat /sys/fs/selinux/enforce
+	show selinux-config cat /etc/selinux/config
 }
 
 kubeadm_files() {
@@ -67,11 +76,6 @@ etcd_services() {
 	for comm in $(grep -lx etcd /proc/[0-9]*/comm); do grep -L kubepods "${comm%comm}cgroup"; done
 }
 
-# The folder of the node that is the volume etcd-data.
-etcd_folder() {
-	grep -B 3 -E '^ {4}name: etcd-data$' /etc/kubernetes/manifests/etcd.yaml | sed -n 's/^ *path: *//p' | tr -d "\"'"
-}
-
 # kubeadm reset removes each container of Docker whose name contains k8s_.
 lookalikes() { docker ps -a --filter name=k8s_ --format '{{.Names}} {{.Label "io.kubernetes.docker.type"}}' | sed -n 's/ $//p'; }
 
@@ -80,11 +84,11 @@ identity() { # as state
 	require addresses ip -o addr
 }
 
-state() { # operation, whether to ask if it needs a reboot, the saved socket
+state() { # operation, whether to ask if it needs a reboot, the saved socket, the folder of etcd
 	identity "$@"
 	for tool in date find grep sed stat timeout; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
 	show state systemctl is-system-running
-	show swap swap_at_boot
+	read_holder
 	show swapping sed 1d /proc/swaps
 	show allows-swap swap_settings
 	show mounts mounts
@@ -93,7 +97,13 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket
 	show etcd-services etcd_services
 	require port ss -ltnp 'sport = :10250'
 	[ "$2" = false ] || show needs-reboot needs_reboot
-	case $1 in reset | rejoin) ;; *) show settings settings && return ;; esac
+	case $1 in reset | rejoin) ;; *) boot_state && return ;; esac
+	for tool in tar gzip; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
+	show cpus nproc
+	show memory grep ^MemTotal: /proc/meminfo
+	section kubelet-words '' "$kubelet"
+	! kubelet --help 2>&1 | grep -qe --pod-infra-container-image || section pause-flag '' known
+	for name in apiserver etcd/server etcd/peer; do section certificate $name "$(cat /etc/kubernetes/pki/$name.crt 2>/dev/null)"; done
 	show kubelet-config cat /var/lib/kubelet/config.yaml
 	show server sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf
 	show kubeadm kubeadm version -o short
@@ -104,8 +114,9 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket
 	show kubelet-flags cat /var/lib/kubelet/kubeadm-flags.env
 	show api-server grep -E '^ *- .?--' /etc/kubernetes/manifests/kube-apiserver.yaml
 	show stage cat "$stage"
-	folder=$(etcd_folder 2>/dev/null)
-	show etcd-folder readlink -m "${folder:=/var/lib/etcd}"
+	show etcd-manifest cat /etc/kubernetes/manifests/etcd.yaml
+	folder=$4
+	show etcd-folder readlink -m "$folder"
 	show etcd-data ls -d "$folder/member"
 	show copies find -H "$folder" /etc/kubernetes/kubectl-upkeep -mindepth 1 -maxdepth 1 ! -name member ! -name lost+found
 }
@@ -135,6 +146,7 @@ images() {
 		# A container can disappear between the two calls.
 		text=$(docker_users) || text=$(docker_users) || fail 'docker has to work on the machine'
 		section docker '' "$text"
+		require docker-store docker info --format '{{.DriverStatus}}'
 	fi
 	if has_crictl; then
 		images=$(crictl --timeout 30s images -o json) && containers=$(crictl --timeout 30s ps -a -o json) || exit
@@ -158,9 +170,16 @@ preflight() { # the configuration
 	timeout 50 kubeadm join phase preflight --config config 2>&1 </dev/null | tail -n 200
 }
 
-pack_kubelet() {
+# Prints why the discovery of a join would fail. A load balancer can try a server that has just ended.
+discover() { # URL; data: the CA
+	cat >"$work/ca.crt"
+	for _ in 1 2 3; do said=$(reaches "$1" --cacert "$work/ca.crt" 2>&1) && return || sleep 1; done
+	printf '%s\n' "${said:-no response}" | head -n 1
+}
+
+pack_kubelet() { # further files below /var/lib/kubelet
 	cd /var/lib/kubelet || cd "$work" || exit
-	ls -d config.yaml config.json seccomp 2>/dev/null | tar -czhf - -T -
+	for file in config.yaml config.json seccomp "$@"; do [ ! -e "$file" ] || printf '%s\0' "$file"; done | tar --null -czhf - -T -
 }
 
 show_manifests() { # folder
