@@ -18,10 +18,11 @@ join() { # name, files
 }
 
 join evacuate plugins/evacuate/src/host/machine/{main,read,act}.sh
-join etcd-read plugins/etcd-status/src/gather/machines/{processes,control_plane,read}.sh
-join etcd-act plugins/etcd-status/src/{gather/machines/processes,act/certificates,act/node}.sh
+join traffic shared/src/ssh/frame/login.sh plugins/evacuate/src/host/machine/traffic.sh
+join etcd-read plugins/etcd-status/src/gather/machines/{processes,kubeconfig,control_plane,read}.sh
+join etcd-act plugins/etcd-status/src/{gather/machines/{processes,kubeconfig},act/certificates,act/node}.sh
 join cni-gather shared/cni/src/gather/node/gather.sh
 join cni-apply shared/cni/src/act/node/apply.sh
 # SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.
 shellcheck --shell=sh --severity=warning --exclude=SC3013,SC2120 "$joined"/*.sh
-shellcheck --severity=warning tests/drills/judge.sh
+shellcheck --severity=warning --external-sources --check-sourced --source-path=SCRIPTDIR tests/drills/judge.sh

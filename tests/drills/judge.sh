@@ -1,15 +1,21 @@
 #!/usr/bin/env bash
-# Says whether a cluster works, with kubectl, etcdctl and busybox only. It runs in the outer namespaces of bed.sh.
+# Says whether a cluster works, with kubectl, etcdctl, curl and busybox only. It runs in the outer namespaces of bed.sh.
 #
 #   judge.sh SECONDS CHECKS [WITHOUT...]
 #
 # It repeats each check until it holds, or the time is over. WITHOUT names what an operation was meant to take away: a node, or
-# `network`. The check `remember` comes once, before all others.
+# `network`. A failure begins with the name of its check.
+#
+# Three names record what the checks compare with: `remember` once for a cluster, `begin` before each drill, and `mark` just
+# before a fault. The records are in $BED/judge, which no host can change.
 set -uo pipefail
 
 # shellcheck source=/dev/null
 . "$BED/settings"
 seconds=$1 checks=$2 without=" ${*:3} " run=judge-$RANDOM
+every_check='etcd api objects nodes workloads services keys foreign pods traffic running nodeports outside apiservice kubelets'
+[ "$checks" != all ] || checks=$every_check
+before=$BED/judge
 nodes=() voters=()
 for name in $HOSTS; do
 	[[ $without != *" $name "* ]] || continue
@@ -21,11 +27,10 @@ host() { "$(dirname "$0")/../testbed/kubeadm/host.sh" exec "$@"; }
 kubectl() { timeout 20 "$IMAGE/root/usr/bin/kubectl" --kubeconfig "$BED/admin.kubeconfig" --cache-dir "$BED/cache" -n judge "$@"; }
 same() { [ "$2" = "$3" ] || { echo "$1: '$2' instead of '$3'" && false; }; }
 
-remember() {
-	host cp1 tar -cC /etc/kubernetes/pki/etcd ca.crt healthcheck-client.{crt,key} | tar -xC "$BED" &&
-		kubectl create namespace judge && kubectl create configmap marker --from-literal=key=before &&
-		kubectl create secret generic marker --from-literal=key=before
-}
+# shellcheck source=judge/state.sh
+. "$(dirname "$0")/judge/state.sh"
+# shellcheck source=judge/traffic.sh
+. "$(dirname "$0")/judge/traffic.sh"
 
 api() {
 	local name server
@@ -33,7 +38,7 @@ api() {
 		server=(--server "https://10.77.0.1${name#cp}:6443" --request-timeout=4s)
 		kubectl "${server[@]}" get --raw /readyz >/dev/null || return
 		same "the markers on $name" "$(kubectl "${server[@]}" get configmap/marker secret/marker -o jsonpath='{.items[*].data.key}')" \
-			"before $(printf before | base64)" || return
+			"$(cat "$before/marker") $(base64 <"$before/marker")" || return
 	done
 }
 
@@ -60,57 +65,32 @@ nodes() {
 	done
 }
 
-# A DaemonSet also needs the controller manager and the scheduler.
-start_pods() {
-	kubectl apply --server-side --validate=false -f - >/dev/null <<-YAML
-		apiVersion: v1
-		kind: Service
-		metadata: {name: $run, labels: {judge: $run}}
-		spec: {selector: {judge: $run}, ports: [{port: 80}]}
-		---
-		apiVersion: apps/v1
-		kind: DaemonSet
-		metadata: {name: $run, labels: {judge: $run}}
-		spec:
-		  selector: {matchLabels: {judge: $run}}
-		  template:
-		    metadata: {labels: {judge: $run}}
-		    spec:
-		      tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: node-role.kubernetes.io/master}]
-		      affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [
-		        {key: kubernetes.io/hostname, operator: In, values: [$(IFS=, && echo "${nodes[*]}")]}]}]}}}
-		      containers: [{name: web, image: "localhost/coredns:1", command: [sh, -c, 'trap exit TERM; seq 2000 >index.html; httpd -f & wait']}]
-	YAML
+# The pods of a node that is off are replaced only after minutes.
+workloads() {
+	local all
+	[ -z "${without// /}" ] || return 0
+	all=$(kubectl get deployments -A -o jsonpath='{range .items[*]}{.metadata.name} {.spec.replicas} {.status.readyReplicas}{"\n"}{end}') &&
+		same 'Deployments that lack Ready pods' "$(awk '$2 > $3 + 0 { print $1 }' <<<"$all")" ''
 }
 
-pods() {
-	local pods name
-	[[ $without != *" network "* ]] || return 0
-	[ "${has_pods:-}" ] || start_pods || return
-	has_pods=yes
-	pods=$(kubectl get pods -l judge=$run --field-selector=status.phase=Running \
-		-o jsonpath='{range .items[*]}{.spec.nodeName} {.metadata.name} {.status.podIP}{"\n"}{end}' | sort)
-	same 'nodes with a new pod' "$(cut -d ' ' -f 1 <<<"$pods" | xargs)" "${nodes[*]}" || return
-	while read -r _ name _; do
-		# shellcheck disable=SC2016,SC2046 # The pod expands it, and each address is a word.
-		kubectl exec "$name" -- sh -c 'for to; do timeout 2 wget -qO- $to | grep -qx 2000 || { echo "no answer from $to" && exit 1; }; done' \
-			sh $(cut -d ' ' -f 3 <<<"$pods") $run.judge.svc.cluster.local. || return
-	done <<<"$pods"
-}
-
-foreign() {
-	local name
-	for name in $HOSTS; do
-		[[ $without == *" $name "* && ! -e $BED/hosts/$name/power ]] || host "$name" /opt/drill/site.sh check || return
+hold() { # check, the latest second
+	until "$1" >"$BED/judge.log" 2>&1; do
+		[ $SECONDS -lt "$2" ] || { echo "$1: $(tail -n 5 "$BED/judge.log")" && exit 1; }
+		sleep 1
 	done
 }
 
 trap '[ -z "${has_pods:-}" ] || kubectl delete daemonset,service -l judge >/dev/null' EXIT
 for check in $checks; do
-	until "$check" >"$BED/judge.log" 2>&1; do
-		[ $SECONDS -lt "$seconds" ] || { echo "$check: $(tail -n 5 "$BED/judge.log")" && exit 1; }
-		sleep 1
-	done
+	[[ " remember begin mark $every_check " == *" $check "* ]] || { echo "unknown check $check; the checks are: $every_check" && exit 2; }
+	if [[ " pods ${every_check#* pods } " == *" $check "* ]]; then
+		[[ $without != *" network "* ]] || continue
+		# The start of its pods does not count as the failure of another check.
+		[[ $check == pods || ${has_pods:-} ]] || { hold pods 120 && SECONDS=0; }
+	fi
+	began=$SECONDS
+	hold "$check" "$seconds"
+	[ $((SECONDS - began)) -lt 5 ] || echo "$check held after $((SECONDS - began)) s" >&2
 done
 # The next drill must not find pods that are Terminating.
 if [ "${has_pods:-}" ]; then

@@ -1,6 +1,6 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, locks, network, nodes, objects, site::Site, upgrade};
+use crate::{etcd, guard, judge, locks, network, nodes, objects, site::Site, upgrade};
 
 /// The two arguments of `bed.sh run`.
 pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
@@ -10,14 +10,19 @@ const CALICO: &str = "new-single new-three";
 
 pub static DRILLS: &[Drill] = &[
     drill("status", ALL, etcd::status::healthy),
+    drill("judge", "single", judge::damage::each_alone),
     drill("stuck-objects", ALL, objects::never_deleted),
     drill("drain", ALL, nodes::drain::empty),
     drill("velero", ALL, nodes::drain::backup).needs("velero"),
     drill("prune-images", ALL, nodes::images::prune),
     drill("reboot", ALL, nodes::reboot::worker),
+    drill("boot-swap", "single", nodes::boot::swap_partition),
+    drill("boot-firewalld", "single", nodes::boot::firewalld),
+    drill("boot-rule", "single", nodes::boot::rule_of_a_script),
     drill("shutdown", ALL, nodes::reboot::shutdown),
     drill("reset", ALL, nodes::reset::worker),
     drill("deleted-node", ALL, nodes::reset::deleted_worker),
+    drill("rhel-tools", "new-single", nodes::kept::tools_of_rhel),
     drill("dead-node", ALL, nodes::drain::dead),
     drill("probe", ALL, network::doctor::probe),
     drill("ping-only", ALL, network::symptoms::only_icmp),
@@ -25,6 +30,7 @@ pub static DRILLS: &[Drill] = &[
     drill("full-pool", ALL, network::symptoms::full_pool),
     drill("chosen-link", "new-single", network::doctor::chosen_link),
     drill("moved-plugins", ALL, network::doctor::moved_plugins),
+    drill("fix-roles", "single", network::doctor::without_new_pods),
     drill("expired-token", CALICO, network::doctor::expired_token),
     drill("tun-device", CALICO, network::doctor::tun_device),
     drill("legacy-rules", CALICO, network::doctor::legacy_rules),
@@ -40,10 +46,12 @@ pub static DRILLS: &[Drill] = &[
     drill("copied-pki", "three", etcd::recover::copied_pki),
     drill("expired-certs", ALL, etcd::control_plane::expired),
     drill("renew-certs", "three", etcd::control_plane::renewal),
+    drill("virtual-ip", "single", etcd::virtual_ip::renewed_and_moved),
     drill("after-boot", ALL, etcd::control_plane::after_a_boot),
     drill("wrong-settings", "single", etcd::control_plane::wrong_settings),
     drill("damaged-log", "single", etcd::restore::damaged_log),
     drill("endpoint", "old-three", nodes::history::endpoint),
+    drill("second-address", "three", nodes::endpoint::second_address),
     drill("new-member", "old-three", etcd::members::new_node),
     drill("lost-unit", "old-single", nodes::history::lost_by_a_boot),
     drill("reboot-api", "single", nodes::reboot::only_control_plane),
@@ -76,10 +84,12 @@ pub static DRILLS: &[Drill] = &[
     drill("restore-snapshot", "three", etcd::restore::snapshot),
     drill("restore-cut", "new-three", etcd::restore::interrupted),
     drill("lost-quorum", "three", etcd::restore::lost_quorum),
+    drill("stale-copy", "three", etcd::restore::stale_copy),
     drill("random", "three", etcd::random::two_faults),
     drill("two-cnis", ALL, network::removal::one_of_two),
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("hand-settings", "three", nodes::history::rejoin),
+    drill("hand-files", "three", nodes::kept::control_plane),
     drill("hand-manifests", "old-single", etcd::control_plane::history),
     drill("to-cilium", CALICO, network::cilium::moves).needs("cilium"),
     drill("guard", "new-three", guard::every_command).needs("cilium"),

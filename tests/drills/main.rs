@@ -7,6 +7,7 @@
 
 mod etcd;
 mod guard;
+mod judge;
 mod list;
 mod locks;
 mod network;
@@ -54,6 +55,7 @@ fn one(seat: &str, folder: &str, name: &str) -> Result<()> {
         .find(|drill| drill.name == name)
         .context("there is no such drill")?;
     let site = Site::open(Kubeadm::attach(seat.parse()?, folder.into())?);
+    site.begin();
     (drill.run)(&site);
     site.last_judgement();
     Ok(())

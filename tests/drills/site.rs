@@ -9,7 +9,7 @@ use std::{
 use serde_json::Value;
 use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Live, Ran, documented, killed_at_each_step, wait_for};
 
-use crate::results::FALSE_OK;
+use crate::judge::budget;
 
 /// A file in the folder of a cluster that no other drill can use. It names what the cluster has lost.
 pub const SPENT: &str = "spent";
@@ -39,7 +39,7 @@ const TOOLS: &str = "export PATH=$PATH:/opt/drill ETCDCTL_COMMAND_TIMEOUT=60s pk
 export ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/healthcheck-client.crt ETCDCTL_KEY=$pki/healthcheck-client.key";
 
 /// ssh ignores `HOME`.
-const SSH: &str = r#"printf 'User ops\nIdentityFile %s\nIdentitiesOnly yes\nUserKnownHostsFile /dev/null\nStrictHostKeyChecking no\n' "$IMAGE/ssh-key" >ssh-config
+const SSH: &str = r#"printf 'User %s\nIdentityFile %s\nIdentitiesOnly yes\nUserKnownHostsFile /dev/null\nStrictHostKeyChecking no\n' "$USER" "$IMAGE/ssh-key" >ssh-config
 printf '#!/bin/sh\nexec /usr/bin/ssh -F %s/ssh-config "$@"\n' "$PWD" | install -D /dev/stdin bin/ssh
 ln -s "$IMAGE/root/usr/bin/kubectl" bin/"#;
 
@@ -68,14 +68,18 @@ impl Site {
             cluster,
         };
         if !site.cluster.dir().join("bin").exists() {
-            site.admin(&format!("IMAGE='{}'\n{SSH}", site.cluster.setting("IMAGE")));
+            site.admin(&format!(
+                "USER={} IMAGE='{}'\n{SSH}",
+                if site.is_old { "root" } else { "ops" },
+                site.cluster.setting("IMAGE")
+            ));
             for (_, user, roles) in USERS {
                 site.cluster.user_with_roles(user, &Vec::from_iter(roles.split(' ')));
             }
-            site.ask(0, "remember", "").expect(0);
             if site.cluster.setting("SHAPE") != "bare" {
                 site.cluster.run_web();
             }
+            site.remember();
         }
         site
     }
@@ -141,7 +145,11 @@ impl Site {
     /// A command of `docs/incidents.md`. `values` replace its words in capitals, and answer its questions.
     #[track_caller]
     pub fn incident(&self, line: &str, values: &str) -> Ran {
-        self.run(&documented(line, values))
+        let command: String = documented(line, values);
+        match line.starts_with("evacuate") && !line.contains("--powered-off") {
+            true => budget::kept(self, || self.run(&command)),
+            false => self.run(&command),
+        }
     }
 
     /// Kills the plugin after each result line, until it prints `last`.
@@ -164,6 +172,10 @@ impl Site {
         self.try_sh(node, lines).expect(0).stdout
     }
 
+    pub fn on_each(&self, nodes: &[&str], lines: &str) -> Vec<String> {
+        nodes.iter().map(|node| self.sh(node, lines)).collect()
+    }
+
     /// Copies a program to `/usr/local/bin` of a node.
     pub fn install(&self, node: &str, program: PathBuf, name: &str) {
         let mut copy = self
@@ -176,59 +188,5 @@ impl Site {
     /// Null if it does not exist.
     pub fn node(&self, name: &str) -> Value {
         self.cluster.get(&format!("node/{name}"))
-    }
-
-    fn ask(&self, seconds: u32, checks: &str, without: &str) -> Ran {
-        Live::start(
-            self.cluster
-                .script("../../drills/judge.sh", &[&seconds.to_string(), checks, without]),
-        )
-        .finish()
-    }
-
-    /// Waits until this check of the judge fails.
-    pub fn broken(&self, check: &str) {
-        // Healthy pods need some seconds, too.
-        let seconds: u32 = if check == "pods" { 20 } else { 0 };
-        let ran = wait_for(format!("the failure of {check}"), DEFAULT_TIMEOUT, || {
-            Some(self.ask(seconds, check, "")).filter(|ran| ran.code == Some(1))
-        });
-        eprintln!("\nbroken: {}", ran.stdout);
-    }
-
-    /// Ends the drill unless the cluster works. `without` has what the operation was meant to take away.
-    pub fn judge(&self, without: &str) {
-        let ran = self.ask(150, "etcd api nodes pods foreign", without);
-        eprintln!("\nthe judge, after {:.1?}: {}", ran.took, ran.text());
-        if ran.code != Some(0) {
-            eprintln!(
-                "{}",
-                self.try_admin("kubectl get pods -A -o wide --request-timeout=5s")
-                    .stdout
-            );
-            std::process::exit(FALSE_OK);
-        }
-    }
-
-    /// After `recover`, the control plane needs no more time.
-    pub fn works_at_once(&self) {
-        let ran = self.ask(
-            5,
-            "etcd api",
-            &fs::read_to_string(self.cluster.dir().join(SPENT)).unwrap_or_default(),
-        );
-        if ran.code != Some(0) {
-            eprintln!("{}", ran.text());
-            std::process::exit(FALSE_OK);
-        }
-    }
-
-    /// For a drill that does not restore its cluster.
-    pub fn spend(&self, without: &str) {
-        fs::write(self.cluster.dir().join(SPENT), without).unwrap();
-    }
-
-    pub fn last_judgement(&self) {
-        self.judge(&fs::read_to_string(self.cluster.dir().join(SPENT)).unwrap_or_default());
     }
 }

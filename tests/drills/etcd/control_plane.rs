@@ -15,6 +15,25 @@ fn on_all(site: &Site, lines: &str) -> Vec<String> {
 
 const AUTHORITIES: &str = "cd /etc/kubernetes/pki; md5sum *ca.* etcd/ca.* sa.*";
 
+/// Fails unless each certificate lasts 360 more days: in the files, and in a handshake with the API server.
+const LAST_A_YEAR: &str = "cd /etc/kubernetes; lasts() { openssl x509 -noout -checkend 31104000; }
+for file in pki/*.crt pki/etcd/*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do lasts <$file; done
+for file in *admin.conf controller-manager.conf scheduler.conf; do
+    kubectl --kubeconfig=$file config view --minify --raw | sed -n 's/.*client-certificate-data: //p' | base64 -d | lasts
+done
+openssl s_client -connect 127.0.0.1:6443 </dev/null | lasts";
+
+/// Another group, as another release of kubeadm would choose; and two more users, one before it and one after it.
+const OWN_ADMIN: &str = "cd /etc/kubernetes; export KUBECONFIG=admin.conf
+kubeadm kubeconfig user --config /root/kubeadm.yaml --client-name=kubernetes-admin --org=system:masters --org='site admins' --validity-period=480h >admin.conf
+kubectl config set-credentials a --embed-certs --client-certificate=$pki/peer.crt --client-key=$pki/peer.key
+kubectl config set-credentials x --token=y";
+
+const USERS: &str = r#"cd /etc/kubernetes; export KUBECONFIG=admin.conf
+kubectl config view --raw -o jsonpath='{.users[?(@.name!="kubernetes-admin")]}' | md5sum
+kubectl config view --minify --raw | sed -n 's/.*client-certificate-data: //p' | base64 -d | openssl x509 -noout -subject
+openssl x509 -noout -subject <pki/apiserver-kubelet-client.crt"#;
+
 /// The kubeconfig of the user has expired too.
 pub fn expired(site: &Site) {
     let before: Vec<String> = on_all(site, AUTHORITIES);
@@ -35,10 +54,8 @@ pub fn expired(site: &Site) {
     site.admin(ran.says("rejects your kubeconfig").stderr.lines().last().unwrap());
     site.admin("kubectl --kubeconfig=old.conf --tls-server-name=by-hand.example get nodes");
     assert_eq!(on_all(site, AUTHORITIES), before);
-    on_all(
-        site,
-        "ls /etc/kubernetes/kubectl-upkeep/apiserver.key.*; ! kubeadm certs check-expiration | grep invalid",
-    );
+    on_all(site, "ls /etc/kubernetes/kubectl-upkeep/apiserver.key.*");
+    on_all(site, LAST_A_YEAR);
 }
 
 /// Two API servers are always there.
@@ -53,6 +70,10 @@ pub fn renewal(site: &Site) {
     site.paste(&format!("{hint} --dry-run=client"))
         .says("front-proxy-ca.crt is external");
     site.sh("cp2", "mv /root/front-proxy-ca.key /etc/kubernetes/pki");
+    site.sh("cp1", OWN_ADMIN);
+    site.try_sh("cp1", LAST_A_YEAR).expect(1);
+    let users: Vec<String> = on_all(site, USERS);
+    site.mark();
     let mut live = Live::start(site.shell(&format!("exec {hint} --yes")));
     while live.is_running() {
         let open: String =
@@ -65,6 +86,12 @@ pub fn renewal(site: &Site) {
     );
     site.works_at_once();
     site.etcd("").says_nothing_of("C2");
+    on_all(site, LAST_A_YEAR);
+    assert_eq!(on_all(site, USERS), users);
+    site.sh(
+        "cp1",
+        "for user in a x; do kubectl --kubeconfig=/etc/kubernetes/admin.conf config delete-user $user; done",
+    );
 }
 
 pub fn after_a_boot(site: &Site) {
@@ -81,6 +108,7 @@ pub fn after_a_boot(site: &Site) {
         site,
         "sed -i 's/failSwapOn: true/failSwapOn: false/' /var/lib/kubelet/config.yaml",
     );
+    site.mark();
     site.sh("cp1", &format!("{RUNTIME}; {RESTART}"));
     recover(site).says(if site.is_old {
         "docker started"

@@ -32,6 +32,7 @@ pub fn moved_removed_and_added(site: &Site) {
         "curl -s 127.0.0.1:2381/metrics | grep -x 'etcd_server_is_leader 1'",
     );
     site.run("etcd-status add cp4 https://10.77.0.14:2379 --yes").expect(3);
+    site.mark();
     site.incident("etcd-status remove MEMBER --sudo", "cp2 --confirm=cp2")
         .expect(0)
         .says("etcd: AT RISK 2/2");

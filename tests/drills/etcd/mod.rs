@@ -10,6 +10,7 @@ pub mod recover;
 pub mod restore;
 pub mod status;
 pub mod unfit;
+pub mod virtual_ip;
 
 use serde_json::Value;
 use testsupport::{DEFAULT_TIMEOUT, Ran, wait_for};

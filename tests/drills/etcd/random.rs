@@ -57,6 +57,7 @@ pub fn two_faults(site: &Site) {
             (state >> 33) as usize % limit
         };
         let mut faults: Vec<Fault> = FAULTS.into();
+        site.mark();
         for _ in 0..2 {
             let ((name, cause), node) = (faults.remove(below(faults.len())), site.control_plane()[below(3)]);
             eprintln!("seed {seed}: {name} on {node}");

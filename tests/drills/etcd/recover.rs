@@ -21,6 +21,7 @@ pub fn recover(site: &Site) -> Ran {
 pub fn moved_manifests(site: &Site) {
     let nodes: Vec<&str> = site.control_plane();
     for count in 1..=nodes.len() {
+        site.mark();
         site.move_aside(&nodes[..count]);
         site.broken("etcd");
         assert_eq!(recover(site).stdout.matches("manifests moved back").count(), count);
@@ -60,10 +61,12 @@ pub fn interrupted(site: &Site) {
     site.sh("cp1", EXPIRE);
     assert_eq!(count("recover --yes", " issued"), 4);
 
+    site.mark();
     site.damage("cp3");
     site.status_until(verdict("AT RISK"));
     assert_eq!(count("replace cp3 cp3 --yes", "member/cp3 removed"), 1);
 
+    site.mark();
     site.move_aside(&site.control_plane());
     site.sh("cp2", "systemctl stop kubelet");
     assert_eq!(count("recover --yes", "manifests moved back"), 3);

@@ -4,12 +4,13 @@ use super::{
     faults::{LOG, RESTART},
     row, verdict,
 };
-use crate::site::Site;
+use crate::site::{Site, until};
 
 /// A voter that was added beside a dead one raises the quorum to three of four.
 fn lose_quorum(site: &Site) {
     site.forget_crashes();
     site.add_voter(2380);
+    site.mark();
     site.damage("cp3");
     site.status_until(verdict("LOST"));
     site.broken("etcd");
@@ -53,6 +54,7 @@ pub fn interrupted(site: &Site) {
 /// All members lose their data.
 pub fn snapshot(site: &Site) {
     site.forget_crashes();
+    site.mark();
     site.etcd("snapshot save etcd.db").expect(0);
     site.etcd("recover --from=cp1 --confirm=cp1")
         .expect(3)
@@ -97,7 +99,8 @@ pub fn lost_machines(site: &Site) {
 
 /// The only member, without a snapshot.
 pub fn damaged_log(site: &Site) {
-    site.sh("cp1", &format!("{LOG}; {RESTART}"));
+    // The restore promises all but the last 100 ms, which include the marker.
+    site.sh("cp1", &format!("sleep 0.5; {LOG}; {RESTART}"));
     site.broken("etcd");
     site.etcd("recover").expect(3).says("recover --from=cp1");
     site.incident(
@@ -107,6 +110,42 @@ pub fn damaged_log(site: &Site) {
     .expect(0)
     .says("it lacks what only its log has");
     site.works_at_once();
+}
+
+/// The member with the oldest data has the first name.
+pub fn stale_copy(site: &Site) {
+    site.sh("cp1", &format!("{LOG}; {RESTART}"));
+    site.broken("etcd");
+    site.mark();
+    site.on_each(
+        &["cp2", "cp3"],
+        "systemctl stop kubelet; sleep 0.5; pkill -KILL -x 'etcd|kube-apiserver'",
+    );
+    let crashed = |node: &str| {
+        until("the crash", || {
+            site.try_sh(
+                node,
+                "grep -E 'fatal|panic' $(ls -t /var/log/pods/*/etcd/*.log | head -n 1)",
+            )
+            .code
+                == Some(0)
+        })
+    };
+    crashed("cp1");
+    let from_oldest = || site.etcd("recover --from=cp1 --dry-run=client");
+    from_oldest()
+        .expect(3)
+        .says("with the stopped cp2, cp3, a majority")
+        .says("survivor 3: cp1")
+        .says("(stopped, data from ");
+
+    site.on_each(&["cp2", "cp3"], &format!("{LOG}; {RESTART}"));
+    ["cp2", "cp3"].into_iter().for_each(crashed);
+    from_oldest()
+        .expect(0)
+        .says("later data than cp1")
+        .says_nothing_of("100 ms");
+    follow_ranking(site, "etcd: OK 3/3");
 }
 
 pub fn with_etcdutl(site: &Site) {

@@ -106,6 +106,7 @@ pub fn prepare(site: &Site) {
 }
 
 pub fn assert_moved(site: &Site) {
+    site.may_change("calico|flannel");
     for node in &site.nodes {
         let state = state(site, node);
         assert_eq!(
@@ -214,6 +215,7 @@ pub fn from_flannel(site: &Site) {
 pub fn back(site: &Site) {
     site.spend("");
     prepare(site);
+    site.may_change("/only-clients");
     site.admin("kubectl patch networkpolicy.networking.k8s.io/only-clients -p 'spec: {ingress: [{from: [{ipBlock: {cidr: 10.0.0.0/8}}]}]}'");
     let hint: String = site
         .purge(REPLACE)

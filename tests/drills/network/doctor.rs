@@ -12,7 +12,8 @@ claims=$(echo "$old" | cut -d . -f 2 | basenc --base64url -d | sed -E 's/"(exp|i
 new=${old%%.*}.$(printf %s "$claims" | encode)
 sed -i "s/$old/$new.$(printf %s "$new" | openssl dgst -sha256 -sign /etc/kubernetes/pki/sa.key | encode)/" $file"#;
 const PROXY: &str = "mkdir /dev/net && mknod /dev/net/tun c 10 200; ip tuntap add proxy mode tun
-ip addr add 198.18.0.1/30 dev proxy; ip link set proxy up; ip route prepend default dev proxy; ip route add 10.96.0.0/16 dev eth0";
+ip addr add 198.18.0.1/30 dev proxy; ip link set proxy up; ip route prepend default dev proxy; ip route add 10.96.0.0/16 dev eth0
+ip route add 192.0.2.80 via 10.77.0.1";
 
 #[track_caller]
 fn fix(site: &Site) -> Ran {
@@ -29,6 +30,7 @@ fn calico(site: &Site, words: &str) -> String {
 
 /// All at once, which is faster than a rollout.
 fn restart_calico(site: &Site, setting: &str) {
+    site.may_change("DaemonSet/kube-system/calico-node");
     calico(site, &format!("set env @ -c calico-node {setting}"));
     calico(site, "delete pods -l k8s-app=calico-node");
 }
@@ -59,7 +61,7 @@ pub fn probe(site: &Site) {
     let probe = || site.incident("cni-purge doctor --probe --sudo", "");
     healthy(site);
     site.sh("w1", "iptables -t mangle -A FORWARD -j DROP");
-    site.broken("pods");
+    site.broken("traffic");
     probe().expect(1).says("node w1").says("-t mangle -A FORWARD -j DROP");
     site.sh("w1", "iptables -t mangle -D FORWARD -j DROP");
 }
@@ -69,6 +71,20 @@ pub fn moved_plugins(site: &Site) {
     site.broken("pods");
     fix(site).says("C02 fixed");
     site.judge("");
+    site.sh(
+        "w1",
+        "cp --remove-destination /etc/cni/bin/* /opt/cni/bin; rm -r /etc/cni/bin",
+    );
+}
+
+/// The roles that version 0.3.0 has asked for allow neither a pod nor a lock.
+pub fn without_new_pods(site: &Site) {
+    site.cluster.user_with_roles("fixer", &["cni-purge", "cni-purge-fix"]);
+    site.sh("w1", "mkdir /etc/cni/bin; mv /opt/cni/bin/portmap /etc/cni/bin");
+    site.purge("doctor --fix --yes --kubeconfig=fixer.kubeconfig")
+        .expect(0)
+        .says("C02 fixed")
+        .says("verified only with existing pods");
     site.sh(
         "w1",
         "cp --remove-destination /etc/cni/bin/* /opt/cni/bin; rm -r /etc/cni/bin",
@@ -116,7 +132,7 @@ pub fn tun_device(site: &Site) {
 
     fix(site).says("C04 fixed");
     site.judge("");
-    on_all("ip link del proxy; ip route del 10.96.0.0/16");
+    on_all("ip link del proxy; ip route del 10.96.0.0/16; ip route del 192.0.2.80");
     restart_calico(site, "IP_AUTODETECTION_METHOD-");
 }
 
@@ -125,7 +141,7 @@ pub fn legacy_rules(site: &Site) {
     site.sh("w1", "mv /usr/sbin/ip*tables-legacy* /root");
     restart_calico(site, "FELIX_IPTABLESBACKEND=Legacy");
     site.wait_rollout("daemonset/calico-node");
-    site.broken("pods");
+    site.broken("traffic");
     // Older pods still have their rules in both back ends.
     site.admin("kubectl delete pods -l app=web");
     site.cluster.wait_web();

@@ -3,7 +3,10 @@
 use testsupport::{Live, Ran, condition, documented};
 
 use super::shop::{assert_served, run_shop};
-use crate::site::{Site, until};
+use crate::{
+    judge::budget,
+    site::{Site, until},
+};
 
 /// Runs the command for the CNI of this cluster, and asserts that nothing of it is left.
 #[track_caller]
@@ -13,6 +16,7 @@ fn remove(site: &Site, line: &str) -> Ran {
     } else {
         ("calico", "cali|bird")
     };
+    site.may_change(cni);
     let ran: Ran = site.run(&line.replace("calico", cni)).expect(0);
     for node in &site.nodes {
         let state: &str = "iptables-save; ip route; ls /sys/class/net /etc/cni/net.d /run /var/lib/cni/*; ps -eo comm";
@@ -82,8 +86,8 @@ pub fn one_of_two(site: &Site) {
     site.incident("cni-purge doctor --sudo", "")
         .expect(1)
         .says("ignores 20-next.conflist");
-    let said: String = remove(site, &documented("cni-purge calico --sudo", "--yes")).stdout;
-    assert!(said.find("w1 cordoned") < said.find("cp1 cordoned"));
+    let said: String = budget::kept(site, || remove(site, &documented("cni-purge calico --sudo", "--yes"))).stdout;
+    assert!(said.find("w1 cordoned").unwrap() < said.find("cp1 cordoned").unwrap());
     site.cluster.wait_web();
     assert_served(site);
     assert_eq!(

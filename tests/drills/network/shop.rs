@@ -9,6 +9,7 @@ pub fn run_shop(site: &Site) {
     site.cluster.apply(include_str!("shop.yaml"));
     site.admin("for name in deployment/web daemonset/client; do kubectl rollout status --timeout=2m $name; done");
     wait_requests(site);
+    site.begin();
 }
 
 pub fn wait_requests(site: &Site) {

@@ -16,7 +16,7 @@ pub fn only_icmp(site: &Site) {
         "iptables -t raw -A PREROUTING -d 127.0.0.7 -j DROP; systemd-run --unit=noise ping -q -i 0.01 127.0.0.7
         iptables -t mangle -A FORWARD ! -p icmp -j DROP",
     );
-    site.broken("pods");
+    site.broken("traffic");
     probe(site)
         .says("! -p icmp -j DROP")
         .says(if site.is_old { "UDP port 8472" } else { "TCP port 179" })
@@ -58,7 +58,7 @@ pub fn blocked_bgp(site: &Site) {
     rule("-I");
     site.admin("kubectl -n kube-system delete pods -l k8s-app=calico-node --field-selector=spec.nodeName=w1");
     site.sh("w1", "ip route flush proto bird");
-    site.broken("pods");
+    site.broken("traffic");
     probe(site)
         .says("node w1: BGP runs, but has no session")
         .says("allow TCP port 179 (BGP)")
@@ -117,6 +117,7 @@ pub fn dual_stack(site: &Site) {
             for n in 0 1 2; do [ $n = {number} ] || ip route add fd88:$n::/64 via fd77::1$n; done
             sed -i 's|}}]], "routes": \[|}}], [{{"subnet": "fd88:{number}::/64"}}]], "routes": [{{"dst": "::/0"}}, |' /etc/cni/net.d/*.conflist"#));
     }
+    site.may_change("dns");
     site.admin("kubectl delete -f dns.yaml --ignore-not-found");
     site.purge("doctor --probe").expect(4).says("no Service for DNS");
     site.purge("doctor --probe --skip=C32 -o json")
@@ -127,5 +128,6 @@ pub fn dual_stack(site: &Site) {
         .says("IPv6: a filter rule")
         .says("ip6tables-nft")
         .says(" UDP ");
+    site.sh("w1", "ip6tables -D FORWARD -p udp -j DROP");
     site.run_dns();
 }

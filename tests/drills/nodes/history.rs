@@ -22,7 +22,7 @@ spec: {hostNetwork: true, volumes: [{name: login, hostPath: {path: /etc/kubernet
   command: [sh, -ec, "ip addr add 10.77.0.99/32 dev eth0; trap \"ip addr del 10.77.0.99/32 dev eth0\" TERM; sleep 1d & wait"]}]}' >manifests/vip.yaml"#;
 
 /// Only the file changes: the kubelet does not read it again.
-fn with_server_of_worker<T>(site: &Site, address: &str, work: impl FnOnce() -> T) -> T {
+pub fn with_server_of_worker<T>(site: &Site, address: &str, work: impl FnOnce() -> T) -> T {
     site.sh("w1", &format!("sed -i.old s/10.77.0.1:/cluster-endpoint:/ /etc/kubernetes/kubelet.conf; echo {address} cluster-endpoint >>/etc/hosts"));
     let result: T = work();
     site.sh(
@@ -122,13 +122,13 @@ pub fn endpoint(site: &Site) {
 }
 
 pub fn lost_by_a_boot(site: &Site) {
-    site.sh("w1", r"printf '[Service]\nExecStart=/bin/sleep 1d\n[Install]\nWantedBy=multi-user.target' >/etc/systemd/system/keepalived.service
-        systemctl start keepalived");
+    site.sh("w1", r"printf '[Service]\nExecStart=/bin/sleep 1d\n[Install]\nWantedBy=multi-user.target' >/etc/systemd/system/agent.service
+        systemctl start agent");
     site.evacuate("w1 w2 --reboot --yes --step-timeout=40s")
         .expect(4)
-        .says("its boot has lost keepalived.service")
+        .says("its boot has lost agent.service")
         .says_nothing_of("w2 cordoned");
-    site.sh("w1", "systemctl enable --now keepalived");
+    site.sh("w1", "systemctl enable --now agent");
     site.evacuate("w1 --reboot --yes")
         .expect(0)
         .says_nothing_of("rebooting");

@@ -1,10 +1,13 @@
 //! `kubectl evacuate`.
 
+pub mod boot;
 pub mod control_plane;
 pub mod docker;
 pub mod drain;
+pub mod endpoint;
 pub mod history;
 pub mod images;
+pub mod kept;
 pub mod reboot;
 pub mod reset;
 
@@ -113,6 +116,6 @@ impl Site {
             self.cluster.host(node).address()
         ));
         // Not all kernels can close sockets.
-        self.try_sh(node, "pkill -f '^sshd(-session)?: ops'");
+        self.try_sh(node, "pkill -f '^sshd(-session)?: (ops|root)'");
     }
 }

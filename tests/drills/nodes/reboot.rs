@@ -5,7 +5,10 @@ use std::time::Duration;
 use testsupport::Live;
 
 use super::evacuate;
-use crate::site::{Site, until};
+use crate::{
+    judge::budget,
+    site::{Site, until},
+};
 
 /// Prints a line for a healthy etcd member, and one for each running pod of `web`.
 const HEALTH: &str = "curl -sm 4 127.0.0.1:2381/health; for pid in $(pgrep -x pause); do grep -az ^HOSTNAME=web /proc/$pid/environ; done";
@@ -16,13 +19,13 @@ fn boots(site: &Site, node: &str) -> usize {
 
 /// Asserts that exactly these nodes boot once.
 #[track_caller]
-pub fn rebooting(site: &Site, nodes: &str, work: impl FnOnce()) {
+pub fn rebooting(site: &Site, nodes: &str, work: impl FnOnce() + Send) {
     let wanted: Vec<usize> = site
         .nodes
         .iter()
         .map(|node| boots(site, node) + usize::from(nodes.contains(node)))
         .collect();
-    work();
+    budget::kept(site, work);
     assert_eq!(Vec::from_iter(site.nodes.iter().map(|node| boots(site, node))), wanted);
 }
 
@@ -192,7 +195,7 @@ fn refusals(site: &Site) {
     site.evacuate("w1 --reboot --dry-run=client").expect(0);
     site.sh(
         "w1",
-        "cd /var/lib/kubelet; mv config.yaml.old config.yaml; rm -r /etc/systemd/system/swap.target*",
+        "cd /var/lib/kubelet; mv config.yaml.old config.yaml; rm -r /etc/systemd/system/swap.target* /etc/systemd/system/missing.swap",
     );
 
     site.sh(

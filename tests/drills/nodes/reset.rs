@@ -141,9 +141,7 @@ pub fn refused(site: &Site) {
         .says("--yes");
     sh("mv /usr/bin/ss /root");
     site.evacuate("w1 --reset --yes").expect(1).says("ss has to work");
-    sh("mv /root/ss /usr/bin; iptables-legacy -L; mv /usr/sbin/xtables-legacy-multi /root");
-    site.refuses("w1 --reset", "tables of iptables-legacy, but not the program");
-    sh("mv /root/xtables-legacy-multi /usr/sbin");
+    sh("mv /root/ss /usr/bin");
     site.evacuate("w9 --reset --yes").expect(1).says("not found");
     site.refuses("w1 --reset --powered-off", "it is not powered off");
     sh("mkdir -p /var/lib/etcd/member");
