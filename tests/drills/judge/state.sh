@@ -58,10 +58,10 @@ units_of() {
 	done'
 }
 
-# The content of the authorities, and the mode and owner of all files.
+# The content of the authorities, and the mode and owner of all files. kubeadm init and join give sa.pub different modes.
 keys_of() {
 	host "$1" sh -c 'cd /etc/kubernetes && find pki -name "*ca.*" -o -name "sa.*" | xargs -r md5sum
-		find -L pki *.conf /var/lib/kubelet/pki/kubelet-client-current.pem -type f -printf "%m %u %p\n"'
+		find -L pki *.conf /var/lib/kubelet/pki/kubelet-client-current.pem -type f ! -name sa.pub -printf "%m %u %p\n"'
 }
 
 services() {

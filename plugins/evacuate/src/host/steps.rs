@@ -159,7 +159,10 @@ impl Permitted<'_> {
         let words: Vec<&str> = [vec!["release", &held.address, &url], manifests].concat();
         self.act(scene, &words, b"").await.map(drop).map_err(|error| {
             error
-                .hint(held.hint())
+                .hint(match held.keeper {
+                    Some(_) => held.hint(),
+                    None => format!("first let another control plane node serve {}", held.address),
+                })
                 .hint("to continue anyway, add --ignore-preflight-errors=Endpoint")
         })
     }
