@@ -246,8 +246,8 @@ fn help_of_all_flags() {
               With --prune-images: keep images with such a name, where * is any text; can be repeated
 
           --ignore-preflight-errors <CHECK>
-              Ignore these failed checks: Swap, Services, Mounts, Kubelets, Endpoint, Kured, or a check
-              of kubeadm join
+              Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint,
+              Discovery, Kured, or a check of kubeadm join
 
           --step-timeout <DURATION>
               Time limit for each step after the drain, such as the return of a node [default: 15m]

@@ -4,7 +4,8 @@ use std::{collections::BTreeSet, thread, time::Duration};
 
 use testsupport::Live;
 
-use crate::{results::FALSE_OK, site::Site};
+use super::false_ok;
+use crate::site::Site;
 
 const WATCH: &str = r#"exec kubectl get pods -l app=web --watch --output-watch-events -o jsonpath='{.type} {.object.metadata.name} {.object.status.conditions[?(@.type=="Ready")].status}{.object.metadata.deletionTimestamp}{"\n"}'"#;
 
@@ -12,8 +13,7 @@ const WATCH: &str = r#"exec kubectl get pods -l app=web --watch --output-watch-e
 pub fn kept<T: Send>(site: &Site, work: impl FnOnce() -> T + Send) -> T {
     let (result, breach) = watched(site, work);
     if let Some(breach) = breach {
-        eprintln!("budget: {breach}");
-        std::process::exit(FALSE_OK);
+        false_ok(&format!("budget: {breach}"));
     }
     result
 }

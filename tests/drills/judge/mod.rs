@@ -12,6 +12,12 @@ use crate::{
     site::{SPENT, Site},
 };
 
+#[expect(clippy::exit, reason = "the exit code tells this result from a failed assertion")]
+fn false_ok(evidence: &str) -> ! {
+    eprintln!("{evidence}");
+    std::process::exit(FALSE_OK)
+}
+
 impl Site {
     fn ask(&self, seconds: u32, checks: &str, without: &str) -> Ran {
         Live::start(
@@ -61,12 +67,11 @@ impl Site {
         let ran = self.ask(150, "all", without);
         eprintln!("\nthe judge, after {:.1?}: {}", ran.took, ran.text());
         if ran.code != Some(0) {
-            eprintln!(
-                "{}",
-                self.try_admin("kubectl get pods -A -o wide --request-timeout=5s")
-                    .stdout
+            false_ok(
+                &self
+                    .try_admin("kubectl get pods -A -o wide --request-timeout=5s")
+                    .stdout,
             );
-            std::process::exit(FALSE_OK);
         }
     }
 
@@ -78,8 +83,7 @@ impl Site {
             &fs::read_to_string(self.cluster.dir().join(SPENT)).unwrap_or_default(),
         );
         if ran.code != Some(0) {
-            eprintln!("{}", ran.text());
-            std::process::exit(FALSE_OK);
+            false_ok(&ran.text());
         }
     }
 
