@@ -212,6 +212,7 @@ fn rights_to_change_what_may_not_be_listed() {
     --- exit Some(3)
     "#);
     rules.push(Rule::allow("list", "nodes"));
+    rules.extend((testsupport::kube_minor() < 28).then(|| Rule::allow("delete", "pods")));
     let ran = pod("unlisted-user", &rules).expect(0);
     assert_steps!(ran, @"
     pod unlisted/stranded is deleted
