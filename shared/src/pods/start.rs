@@ -9,7 +9,7 @@ use kube::{
     api::{ListParams, PostParams},
     runtime::{WatchStreamExt as _, watcher},
 };
-use serde_json::{from_value, json};
+use serde_json::{Value, from_value, json};
 
 use super::{NodePods, Role, SYSTEM, manifest};
 use crate::{Error, Result, access::Right, ui::human_duration};
@@ -35,18 +35,9 @@ impl NodePods {
     /// # Errors
     /// It is denied, or does not run within `patience`.
     pub async fn start(&self, node: &str, role: Role, patience: Duration, lifetime: Duration) -> Result<Pod> {
-        let (node, image) = futures::try_join!(self.node(node), self.image(node))?;
-        let pod = manifest::pod(&node, role, &image, &self.run, lifetime.as_secs());
+        let pod: Value = self.admitted(node, role, lifetime).await?;
         let create = async {
             let job = from_value(manifest::job(&pod, lifetime.as_secs())).map_err(kube::Error::SerdeError)?;
-            // Otherwise only the controller of the Job would see a denial.
-            let trial = PostParams {
-                dry_run: true,
-                ..PostParams::default()
-            };
-            self.pods()
-                .create(&trial, &from_value(pod).map_err(kube::Error::SerdeError)?)
-                .await?;
             self.is_used.store(true, Ordering::Relaxed);
             self.jobs().create(&PostParams::default(), &job).await
         };
@@ -59,6 +50,35 @@ impl NodePods {
                 human_duration(patience)
             ))
         })?
+    }
+
+    /// After this check, a pod that does not start shows a fault of the node.
+    ///
+    /// # Errors
+    /// The user lacks the rights, the node has no image for it, or the server denies it.
+    pub async fn check_possible(&self, node: &str) -> Result<()> {
+        if !self.is_allowed().await? {
+            return Err(Error::failed("that needs the Role kubectl-node-pods (docs/rbac)"));
+        }
+        self.admitted(node, Role::Network, Duration::from_secs(60))
+            .await
+            .map(drop)
+    }
+
+    /// Without this dry run, only the controller of the Job would see a denial.
+    async fn admitted(&self, node: &str, role: Role, lifetime: Duration) -> Result<Value> {
+        let (node, image) = futures::try_join!(self.node(node), self.image(node))?;
+        let pod: Value = manifest::pod(&node, role, &image, &self.run, lifetime.as_secs());
+        let trial = PostParams {
+            dry_run: true,
+            ..PostParams::default()
+        };
+        let create = async {
+            let pod: Pod = from_value(pod.clone()).map_err(kube::Error::SerdeError)?;
+            self.pods().create(&trial, &pod).await
+        };
+        create.await.map_err(|error| self.explain(&error))?;
+        Ok(pod)
     }
 
     async fn node(&self, name: &str) -> Result<Node> {

@@ -10,6 +10,9 @@ const RULES_AND_LINKS: &str =
 /// What only looks like a part of a CNI.
 const SIMILAR: &str = "ipset create blocklist hash:net; nft add table inet site; ip link add calibre0 type bridge; echo x >/opt/cni/bin/flannel";
 const FLANNEL: &str = "ip link add flannel.1 type vxlan id 1 dstport 8472; iptables -N FLANNEL-FWD; mkdir /run/flannel";
+/// A network namespace without a process, as that of a pod whose last connection is not closed yet.
+const ABANDONED_PORT: &str = "ip netns add pod; ip link add veth0123abcd master cni0 type veth peer name eth0 netns pod
+systemd-run -p Type=exec -p StandardInput=file:/run/netns/pod sleep 600; ip netns del pod";
 
 #[track_caller]
 pub fn assert_reset(site: &Site, node: &str) {
@@ -74,6 +77,7 @@ pub fn deleted_worker(site: &Site) {
         "w1",
         "ip link add cni0 type bridge || :; ip addr flush cni0; ip addr add 10.244.99.1/24 dev cni0",
     );
+    site.sh("w1", ABANDONED_PORT);
     site.try_sh("w1", "kubeadm join --config /root/kubeadm.yaml")
         .expect(1)
         .says("Port 10250 is in use");

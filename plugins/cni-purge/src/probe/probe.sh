@@ -87,7 +87,8 @@ each() {
 		{
 			grep -qs "$pod" "/proc/$pid/cgroup" || exit
 			text=$($1 2>/dev/null) || text=$($1 2>/dev/null)
-			section $? "$number" "$text"
+			# bash writes each line alone, and those of other jobs would come between. One small write stays whole.
+			section $? "$number" "$text" | dd obs=4096 2>/dev/null
 		} &
 		count=$((count + 1))
 		[ $((count % 32)) != 0 ] || wait

@@ -173,9 +173,7 @@ impl Permitted<'_> {
             }))
         };
         self.wait(name, "start its static pods", late).await?;
-        if self.drain.names.len() > 1 {
-            super::proofs::after_join(self, scene).await?;
-        }
+        super::proofs::after_join(self, scene).await?;
         if let Some(saved) = scene
             .saved
             .as_ref()

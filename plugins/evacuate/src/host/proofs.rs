@@ -14,7 +14,7 @@ use upkeep::{
 
 use super::{
     Permitted,
-    decide::proofs::{CHECK, check},
+    decide::proofs::{CHECK, between_joins, check},
     facts::{Proof, Proofs, Scene},
     machine,
 };
@@ -61,13 +61,19 @@ pub async fn require(work: &Permitted<'_>, scene: &Scene, wanted: &BTreeSet<Proo
     work.run.patiently(&scene.name, hold).await
 }
 
-/// The node was broken before, so nothing shows which proofs held. Policies seldom deny these.
+/// A node that the next one does not wait for only has to start a pod.
 pub async fn after_join(work: &Permitted<'_>, scene: &Scene) -> Result<()> {
-    let mut wanted: BTreeSet<Proof> = [Proof::NewPod, Proof::PodToService].into();
-    if !dns_elsewhere(work, &scene.name).await?.is_empty() {
-        wanted.extend([Proof::NodeToPod, Proof::PodToPod]);
+    let name: &str = &scene.name;
+    if work.drain.names.len() > 1 {
+        let addresses: Vec<String> = dns_elsewhere(work, name).await?;
+        return require(work, scene, &between_joins(&addresses)).await;
     }
-    require(work, scene, &wanted).await
+    let pods = NodePods::new(work.connection, &work.options.kube, &work.options.via);
+    if let Err(why) = pods.check_possible(name).await {
+        work.warn(format!("no new pod tests node/{name}: {why}"));
+        return Ok(());
+    }
+    require(work, scene, &[Proof::NewPod].into()).await
 }
 
 async fn try_all(work: &Permitted<'_>, scene: &Scene, addresses: &[String], with_pod: bool) -> Result<Proofs> {

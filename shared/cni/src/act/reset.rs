@@ -32,6 +32,14 @@ pub(super) const READ_IPVS: &str = concat!(
     "for set in $sets; do case $set in KUBE-*NODE-PORT-*) ipset save \"$set\" || exit ;; esac; done"
 );
 
+/// The ports of the bridge, an empty line, and the interfaces in each other network namespace that has a process or a mount.
+const READ_PORTS: Script = Script::on_node(
+    r#"ip -o link | grep ' master cni0 '; echo
+stat -Lc '%i %n' /proc/[0-9]*/ns/net /run/netns/* /run/docker/netns/* 2>/dev/null | sort -unk 1,1 | while read -r _ path; do
+    [ "$path" -ef /proc/self/ns/net ] || nsenter --net="$path" ip -o link || [ ! -e "$path" ] || [ ! -L "$path" ] || exit
+done"#,
+);
+
 /// Why [`clean`] would refuse after a reset, which ends all pods.
 ///
 /// # Errors
@@ -134,11 +142,27 @@ pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &U
                 .fold(error, |error, reason| error.caused_by(reason.text).hint(reason.hint)));
         }
         unsure.extend(outcome.reasons);
-        if plan.sandboxes.is_empty() {
-            break;
+        let has_ports: bool = local
+            .links
+            .iter()
+            .any(|link| link.master.as_deref() == Some(reset::BRIDGE));
+        match (name, has_ports) {
+            ("network", true) => delete_abandoned_ports(host).await?,
+            (_, true) => unsure.push(Reason::new("cni0 stays, because other containers or interfaces use it")),
+            (_, false) if plan.sandboxes.is_empty() => break,
+            (_, false) => {}
         }
     }
     Ok(unsure)
+}
+
+/// A port can disappear by itself, so only the next reading shows the result.
+async fn delete_abandoned_ports(host: &Host) -> Result<()> {
+    let output: Vec<u8> = host.succeed(READ_PORTS, b"", READING).await?;
+    let text = String::from_utf8_lossy(&output);
+    let (ports, peers) = text.split_once("\n\n").unwrap_or_default();
+    node::apply(host, reset::abandoned_ports(ports, peers).as_slice(), STEP).await?;
+    Ok(())
 }
 
 /// Before the link and the sets that show whose they are.

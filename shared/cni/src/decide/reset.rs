@@ -9,11 +9,11 @@ use super::{
 };
 use crate::{
     catalogue::{Catalogue, LinkPattern, PLUGIN_FOLDERS, Role},
-    facts::Local,
+    facts::{Family, Local},
 };
 
 const PROXY: &str = "kube-proxy";
-const BRIDGE: &str = "cni0";
+pub(crate) const BRIDGE: &str = "cni0";
 /// kube-proxy gives this link the address of each Service.
 pub const IPVS_LINK: &str = "kube-ipvs0";
 
@@ -49,6 +49,19 @@ fn bridge() -> Option<LinkPattern> {
         needs_pod_address: false,
         original: None,
     })
+}
+
+/// Deletes the ports of the bridge that lead to no container. The network namespace of a pod outlives it while the kernel
+/// still tries to close a connection. Both arguments are output of `ip -o link`: for the ports, and in all namespaces in use.
+pub(crate) fn abandoned_ports(ports: &str, peers: &str) -> Option<Batch> {
+    let deletions = ports.lines().filter_map(|line| {
+        let (index, rest) = line.split_once(": ")?;
+        let (name, _) = rest.split_once("@if")?;
+        let is_of_plugin: bool = name.strip_prefix("veth")?.chars().all(|c| c.is_ascii_hexdigit());
+        (is_of_plugin && !peers.contains(&format!("@if{index}:"))).then(|| format!("link delete {name}\n"))
+    });
+    let input: String = deletions.collect();
+    (!input.is_empty()).then(|| Batch::new(Tool::Ip(Family::V4), input))
 }
 
 /// Podman and nerdctl use the chains of the shared plugins, too. Rules and saved results name their network.
@@ -163,6 +176,15 @@ mod tests {
                 Tool::Ipvsadm,
                 "-D -t 10.96.0.1:443\n-D -t 192.0.2.1:30080\n"
             ))
+        );
+    }
+
+    #[test]
+    fn a_port_stays_while_a_namespace_in_use_has_its_peer() {
+        let ports: &str = "7: veth0a@if2: <UP>\n71: veth0b@if2: <UP>\n8: eth1: <UP>\n9: vethsite@if2: <UP>";
+        assert_eq!(
+            abandoned_ports(ports, "1: lo: <UP>\n2: eth0@if71: <UP>"),
+            Some(Batch::new(Tool::Ip(Family::V4), "link delete veth0a\n"))
         );
     }
 

@@ -10,6 +10,15 @@ use crate::host::facts::{Proof, Proofs};
 /// Its name in `--ignore-preflight-errors`.
 pub const CHECK: &str = "Traffic";
 
+/// The node was broken before, so nothing shows which proofs held. Policies seldom deny these.
+pub fn between_joins(dns_elsewhere: &[String]) -> BTreeSet<Proof> {
+    let mut wanted: BTreeSet<Proof> = [Proof::NewPod, Proof::PodToService].into();
+    if !dns_elsewhere.is_empty() {
+        wanted.extend([Proof::NodeToPod, Proof::PodToPod]);
+    }
+    wanted
+}
+
 /// Fails for the first of the `wanted` proofs that was tried in vain.
 pub fn check(case: &Case<'_>, wanted: &BTreeSet<Proof>, now: &Proofs) -> Result<()> {
     let Some((proof, why)) = wanted

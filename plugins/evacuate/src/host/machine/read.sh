@@ -61,7 +61,7 @@ boot_state() {
 	show swap-units swap_units
 	show masked-swap masked_swap
 	show switches switches
-	show services services
+	[ ! -d /run/systemd/system ] || require services services
 	show selinux cat /sys/fs/selinux/enforce
 	show selinux-config cat /etc/selinux/config
 }
