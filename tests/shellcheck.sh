@@ -21,6 +21,8 @@ join evacuate plugins/evacuate/src/host/machine/{main,read,act}.sh
 join traffic shared/src/ssh/frame/login.sh plugins/evacuate/src/host/machine/traffic.sh
 join etcd-read plugins/etcd-status/src/gather/machines/{processes,kubeconfig,control_plane,read}.sh
 join etcd-act plugins/etcd-status/src/{gather/machines/{processes,kubeconfig},act/certificates,act/node}.sh
+join health-read shared/src/health/read.sh
+join health-repair shared/src/health/repair.sh
 join cni-gather shared/cni/src/gather/node/gather.sh
 join cni-apply shared/cni/src/act/node/apply.sh
 # SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.

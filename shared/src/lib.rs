@@ -13,6 +13,7 @@ pub mod discovery;
 pub mod endpoint;
 pub mod error;
 pub mod finding;
+pub mod health;
 pub mod input;
 pub mod lock;
 pub mod machine;

@@ -1,6 +1,6 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, judge, locks, network, nodes, objects, site::Site, upgrade};
+use crate::{etcd, guard, judge, locks, mutate, network, nodes, objects, site::Site, upgrade};
 
 /// The two arguments of `bed.sh run`.
 pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
@@ -22,6 +22,9 @@ pub static DRILLS: &[Drill] = &[
     drill("shutdown", ALL, nodes::reboot::shutdown),
     drill("reset", ALL, nodes::reset::worker),
     drill("deleted-node", ALL, nodes::reset::deleted_worker),
+    drill("repair", "single", nodes::repair::by_itself),
+    drill("repair-hints", "single", nodes::repair::by_hand),
+    drill("rejoin-in-vain", "single", nodes::repair::rejoin),
     drill("rhel-tools", "new-single", nodes::kept::tools_of_rhel),
     drill("dead-node", ALL, nodes::drain::dead),
     drill("probe", ALL, network::doctor::probe),
@@ -49,6 +52,7 @@ pub static DRILLS: &[Drill] = &[
     drill("virtual-ip", "single", etcd::virtual_ip::renewed_and_moved),
     drill("after-boot", ALL, etcd::control_plane::after_a_boot),
     drill("wrong-settings", "single", etcd::control_plane::wrong_settings),
+    drill("broken-links", "single", etcd::control_plane::broken_links),
     drill("damaged-log", "single", etcd::restore::damaged_log),
     drill("endpoint", "old-three", nodes::history::endpoint),
     drill("second-address", "three", nodes::endpoint::second_address),
@@ -86,6 +90,7 @@ pub static DRILLS: &[Drill] = &[
     drill("lost-quorum", "three", etcd::restore::lost_quorum),
     drill("stale-copy", "three", etcd::restore::stale_copy),
     drill("random", "three", etcd::random::two_faults),
+    drill("mutate", "single", mutate::seeds),
     drill("two-cnis", ALL, network::removal::one_of_two),
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("hand-settings", "three", nodes::history::rejoin),

@@ -10,6 +10,7 @@ mod guard;
 mod judge;
 mod list;
 mod locks;
+mod mutate;
 mod network;
 mod nodes;
 mod objects;

@@ -215,6 +215,9 @@ fn help_of_all_flags() {
               Print version
 
     Machine options (by SSH, as root):
+          --repair[=<BOOL>]
+              Say why a node does not work, and repair it with the least force; no pod is evicted
+
           --reboot[=<BOOL>]
               Empty each node, reboot it, wait until it works, and uncordon it
 
@@ -247,7 +250,7 @@ fn help_of_all_flags() {
 
           --ignore-preflight-errors <CHECK>
               Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint,
-              Discovery, Kured, or a check of kubeadm join
+              Discovery, Diagnosis, Kured, or a check of kubeadm join
 
           --step-timeout <DURATION>
               Time limit for each step after the drain, such as the return of a node [default: 15m]

@@ -364,3 +364,11 @@
   meaning: The agent of a node is not Ready, and has no connection on TCP port 179. It learns no routes to other pods.
   fix: Allow that port between all nodes, in firewalls and security groups. A restart does not help.
   sources: [https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements]
+
+- id: C37
+  title: Node is down
+  levels: CRIT
+  meaning: >-
+    Its kubelet has stopped reporting, or reports NotReady for another reason than the network. What its pods lack follows from that.
+  fix: If its machine is on, run `kubectl evacuate NODE --repair --sudo`.
+  sources: [https://kubernetes.io/docs/reference/node/node-status/#condition]

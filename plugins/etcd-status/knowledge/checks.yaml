@@ -220,6 +220,16 @@
     `findmnt -T /var/lib/etcd`.
   sources: [https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/, https://github.com/etcd-io/etcd/issues/21178]
 
+- id: N1
+  title: Control plane node does not work
+  levels: WARN, CRIT
+  meaning: >-
+    With `--sudo`: the first broken link of a kubeadm node. That is its host, its runtime, its kubelet, a static pod, its way to
+    the API server, or its Node. The verdict stays that of etcd. WARN if the node cannot be examined.
+  fix: >-
+    Run `kubectl etcd-status recover --sudo`. It rewrites no setting: for a wrong one, run the command in the hint first.
+  sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]
+
 - id: R1
   title: Member behind the leader
   levels: WARN, CRIT

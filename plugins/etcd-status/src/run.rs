@@ -105,6 +105,7 @@ async fn open(cli: &Cli, ui: &Ui) -> Result<Access> {
 }
 
 async fn status(cli: &Cli, access: &Access) -> (Facts, Diagnosis) {
+    access.examine_nodes(upkeep::health::Depth::Whole);
     let (facts, diagnosis) = access.diagnose().await;
     (facts, diagnosis.filtered(&cli.only, &cli.skip))
 }

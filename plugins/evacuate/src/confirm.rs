@@ -154,6 +154,10 @@ fn is_off(ui: &Ui, fence: &Fence) -> Result<()> {
 fn unconfirmed(error: Error, fence: &Fence) -> Error {
     let error = error
         .caused_by(format!("node/{} is unreachable: {}", fence.node, fence.evidence))
+        .hint(format!(
+            "if its machine is on, {} says why",
+            upkeep::health::repair_command(&fence.node)
+        ))
         .hint("if its machine is definitely powered off, re-run with --powered-off");
     if fence.planned.left_over {
         return error.hint(format!(

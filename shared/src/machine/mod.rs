@@ -11,6 +11,7 @@ mod units;
 use std::{collections::BTreeSet, sync::LazyLock};
 
 pub use self::units::Unit;
+pub(crate) use self::units::property;
 use crate::ssh::Section;
 
 /// The socket of a kubelet that uses Docker itself. kubeadm needs exactly this text.

@@ -24,7 +24,7 @@ impl Unit {
     }
 }
 
-fn property<'a>(unit: &'a str, key: &str) -> &'a str {
+pub(crate) fn property<'a>(unit: &'a str, key: &str) -> &'a str {
     unit.lines()
         .find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
         .unwrap_or_default()

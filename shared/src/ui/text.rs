@@ -154,9 +154,11 @@ fn command_length(before: &str, text: &str) -> Option<usize> {
     if (text.starts_with("kubectl ") || text.starts_with("alias ")) && follows_colon() {
         return Some(text.len());
     }
-    COMMANDS
+    let is_for_node: bool = before.ends_with("as root: ") && text.starts_with('\'');
+    let is_known: bool = COMMANDS
         .iter()
-        .find(|start| text.trim_start_matches('(').starts_with(**start))?;
+        .any(|start| text.trim_start_matches('(').starts_with(*start));
+    (is_for_node || is_known).then_some(())?;
     // A quote after a blank begins an argument. In one, `'\''` stands for a quote.
     let masked = text.replace("'\\''", "____");
     let mut is_in_argument = false;

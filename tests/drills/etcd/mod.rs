@@ -1,7 +1,7 @@
 //! `kubectl etcd-status`.
 
 pub mod control_plane;
-mod faults;
+pub mod faults;
 pub mod hints;
 pub mod local;
 pub mod members;

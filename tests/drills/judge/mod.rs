@@ -62,6 +62,11 @@ impl Site {
         eprintln!("\nbroken: {}", ran.stdout);
     }
 
+    /// Whether the control plane answers, and each node starts a new pod.
+    pub fn works_within(&self, seconds: u32) -> bool {
+        self.ask(seconds, "etcd api pods nodes", "").code == Some(0)
+    }
+
     /// Ends the drill unless the cluster works. `without` has what the operation was meant to take away.
     pub fn judge(&self, without: &str) {
         let ran = self.ask(150, "all", without);

@@ -9,6 +9,7 @@ pub mod history;
 pub mod images;
 pub mod kept;
 pub mod reboot;
+pub mod repair;
 pub mod reset;
 
 use std::time::Duration;

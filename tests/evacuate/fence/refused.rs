@@ -22,6 +22,7 @@ fn b17_nothing_is_forced_that_nobody_has_confirmed() {
       hint: evacuate saves it first, and then shows how to restore it
     error: refused to evacuate b17q-a, because it may still run its pods; nothing was changed
       cause: node/b17q-a is unreachable: Ready is Unknown for TIME, it has no Lease
+      hint: if its machine is on, 'kubectl evacuate node/b17q-a --repair --sudo' says why
       hint: if its machine is definitely powered off, re-run with --powered-off
       hint: if the machine may still run, re-run with --powered-off=false to only evict the pods: they stay Terminating until the kubelet reports again
     --- exit Some(3)
@@ -187,6 +188,7 @@ fn b17_a_silent_node_is_not_removed() {
     Warning: node/b17r-a is unreachable (Ready is Unknown for TIME, it has no Lease): once you confirm that its machine is powered off, evacuate uses the taint node.kubernetes.io/out-of-service to remove 0 pods, and then removes the taint; disruption budgets do not apply
     error: refused to evacuate b17r-a, because it may still run its pods; nothing was changed
       cause: node/b17r-a is unreachable: Ready is Unknown for TIME, it has no Lease
+      hint: if its machine is on, 'kubectl evacuate node/b17r-a --repair --sudo' says why
       hint: if its machine is definitely powered off, re-run with --powered-off
     --- exit Some(3)
     ");

@@ -16,6 +16,7 @@ fn flags_that_do_not_fit_start_nothing() {
         ),
         ("n --uncordon --velero", "cannot be combined with --velero"),
         ("-l a=b --reset", "needs the names of nodes"),
+        ("n --repair --delete", "--repair cannot be combined with --delete"),
         ("n --if-needed", "works only with --reboot"),
         ("n --keep-image=a", "works only with --prune-images"),
         ("n --sudo", "an SSH option works only with"),

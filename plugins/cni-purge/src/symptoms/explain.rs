@@ -13,9 +13,9 @@ use crate::facts::Cluster;
 /// For each of [`SYMPTOMS`], the checks whose findings can cause it.
 const CAUSES: [&str; 4] = [
     "C02 C08 C11 C13 C26 C29",
-    "C01 C02 C05 C07 C08 C09 C11 C12 C13 C15 C24 C26 C29 C33",
-    "C04 C06 C15 C17 C21 C22 C25 C26 C36",
-    "C03 C10 C15 C16 C21 C30 C31 C33 C34",
+    "C01 C02 C05 C07 C08 C09 C11 C12 C13 C15 C24 C26 C29 C33 C37",
+    "C04 C06 C15 C17 C21 C22 C25 C26 C36 C37",
+    "C03 C10 C15 C16 C21 C30 C31 C33 C34 C37",
 ];
 
 pub(super) fn describe(kind: &str, name: &str, namespace: Option<&str>) -> String {
@@ -43,17 +43,23 @@ pub(super) fn sandboxes(cluster: &Cluster) -> Vec<Seen> {
         .collect()
 }
 
-/// Puts the symptoms first, and names the causes in their hints.
+/// Puts the symptoms first, after nodes that are down, and names the causes in their hints.
 pub fn explain(findings: &mut [Finding]) {
     let place = |finding: &Finding| SYMPTOMS.iter().position(|id| *id == finding.id);
-    findings.sort_by_key(|finding| (place(finding).unwrap_or(usize::MAX), Reverse(finding.level)));
+    findings.sort_by_key(|finding| {
+        (
+            finding.id != "C37",
+            place(finding).unwrap_or(usize::MAX),
+            Reverse(finding.level),
+        )
+    });
     let serious: Vec<Finding> = findings
         .iter()
         .filter(|finding| finding.level >= Level::Warn)
         .cloned()
         .collect();
     for symptom in findings {
-        let Some(place) = place(symptom) else { break };
+        let Some(place) = place(symptom) else { continue };
         // The peers of a node without BGP wait for it too.
         let covers =
             |cause: &Finding, node: &String| cause.nodes.is_empty() || cause.id == "C36" || cause.nodes.contains(node);

@@ -27,14 +27,32 @@ pub(super) async fn nodes(reader: &Reader<'_>) -> Vec<Seen> {
             .conditions?
             .into_iter()
             .find(|condition| condition.type_ == "Ready")?;
-        (ready.status == "False" && ready.message?.contains("NetworkReady=false")).then(|| Seen {
-            id: "C33",
-            text: "the kubelet reports that the network is not ready".to_owned(),
-            hint: describe("node", &name, None),
+        let lacks_network: bool = ready.message.is_some_and(|text| text.contains("NetworkReady=false"));
+        let (id, text, hint) = match ready.status.as_str() {
+            "True" => return None,
+            "False" if lacks_network => (
+                "C33",
+                "the kubelet reports that the network is not ready",
+                describe("node", &name, None),
+            ),
+            "False" => ("C37", "the kubelet reports NotReady", repair(&name)),
+            _ => ("C37", "the kubelet has stopped reporting", repair(&name)),
+        };
+        Some(Seen {
+            id,
             node: name,
+            text: text.to_owned(),
+            hint,
         })
     };
     reader.list("nodes", "/api/v1/nodes", ListParams::default(), keep).await
+}
+
+fn repair(node: &str) -> String {
+    format!(
+        "if its machine is on, {} says why",
+        upkeep::health::repair_command(node)
+    )
 }
 
 pub(super) async fn services(reader: &Reader<'_>) -> Vec<Seen> {

@@ -8,7 +8,7 @@ use upkeep::client::Connection;
 
 use super::{FORWARDED_REQUEST, MAX_PODS, last_look};
 use crate::{
-    decide::ROLE,
+    decide::{ROLE, ssh_command},
     facts::{AccessError, Facts, LastLook},
     gather::{Clients, Collector, kubernetes},
 };
@@ -69,7 +69,11 @@ fn hint(error: &kube::Error, last: Option<&LastLook>, now: Timestamp) -> String 
             last.names(),
             last.age(now)
         ),
-        None => "re-run with --sudo --ssh-host=NODE=ADDRESS for each control plane node".to_owned(),
+        None => format!(
+            "'{}' tries the host of the API server; behind a load balancer, re-run with --sudo --ssh-host=NODE=ADDRESS for each \
+             control plane node",
+            ssh_command(&[])
+        ),
     };
     let by_ssh = format!("if etcd has no quorum, the API server fails like this: query etcd by SSH: {flags}");
     match upkeep::error::status(error).is_some_and(|status| status.code == 403) {

@@ -16,6 +16,7 @@ use kube::Api;
 use upkeep::{
     Error, Result,
     client::{Agent, Connection, connect_with},
+    health::Depth,
     tls::{Tls, Trust},
     ui::Ui,
 };
@@ -126,6 +127,13 @@ impl Access {
             nodes.hosts = hosts.clone();
         }
         self
+    }
+
+    /// How much of each kubeadm node the next looks examine.
+    pub(crate) fn examine_nodes(&self, depth: Depth) {
+        if let Source::Ssh(nodes) = &self.source {
+            nodes.depth.set(depth);
+        }
     }
 
     /// Queries all members and runs the checks.

@@ -1,7 +1,7 @@
 //! The way by SSH: also while the API server is down, and for checks that need files of nodes.
 
 use std::{
-    cell::RefCell,
+    cell::{Cell, RefCell},
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
     time::Duration,
@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use kube::Api;
 use upkeep::{
     client::Connection,
+    health::{Depth, View},
     ssh::{Evidence, HostError, Hosts, Script, SshArgs},
     ui::Ui,
 };
@@ -21,7 +22,7 @@ use crate::{
     facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Machine, Pod, Sample},
     gather::{
         Clients, Collector, NO_CERTIFICATE, Target, kubernetes,
-        machines::{Reached, look},
+        machines::{Reached, health, look},
         parse,
     },
     options::Options,
@@ -43,6 +44,9 @@ pub struct Nodes {
     pub connection: Result<Connection, String>,
     /// For the login and the files of one node.
     limit: Duration,
+    pub depth: Cell<Depth>,
+    /// Nodes with a member, but without the label of the control plane.
+    unlabelled: RefCell<BTreeMap<String, String>>,
 }
 
 impl Nodes {
@@ -60,6 +64,8 @@ impl Nodes {
             named: ssh.ssh_hosts.iter().cloned().collect(),
             connection,
             limit: options.timeout,
+            depth: Cell::new(Depth::Units),
+            unlabelled: RefCell::default(),
             seen: RefCell::default(),
             machine_ids: RefCell::default(),
         })
@@ -68,11 +74,39 @@ impl Nodes {
     /// Reads the nodes, and queries all members through them.
     pub async fn facts(&self, collector: Collector) -> (Facts, Clients) {
         let first = self.read(collector.clone()).await;
-        if self.add_peers(&first.0) {
+        let (mut facts, clients) = if self.add_peers(&first.0) || self.add_unlabelled(&first.0) {
             self.read(collector).await
         } else {
             first
+        };
+        let mut view = View::default();
+        view.depth = self.depth.get();
+        if let (Depth::Whole, None, Some(server)) = (view.depth, &facts.kubernetes, self.server())
+            && server.starts_with("https://")
+            && health::is_unreached(server).await
+        {
+            view.unreached = Some(server.to_owned());
         }
+        Box::pin(health::add(&mut facts.machines, &self.hosts, &view)).await;
+        (facts, clients)
+    }
+
+    /// A worker can forge a pod of etcd, but not the member list of the others. Returns whether a node is new.
+    fn add_unlabelled(&self, facts: &Facts) -> bool {
+        let Some(kubernetes) = &facts.kubernetes else {
+            return false;
+        };
+        let trusted = facts.samples.iter().filter(|sample| !kubernetes.is_doubtful(sample));
+        let members = trusted.filter_map(Sample::local_list).flat_map(|list| list.iter());
+        let is_unread =
+            |name: &str| kubernetes.is_worker(name) && facts.machines.iter().all(|machine| machine.node != name);
+        let found = members
+            .filter(|member| is_unread(&member.name) && !facts.machines.is_empty())
+            .filter_map(|member| Some((member.name.clone(), parse(member.peer_urls.first()?, true).ok()?.host)));
+        let mut unlabelled = self.unlabelled.borrow_mut();
+        let before: usize = unlabelled.len();
+        unlabelled.extend(found);
+        unlabelled.len() > before
     }
 
     /// Without any list of nodes, the member on this machine knows the others. Returns whether one is new.
@@ -129,7 +163,8 @@ impl Nodes {
         let mut facts = Facts::default();
         let mut others = match kubernetes {
             Ok(kubernetes) => {
-                let nodes = kubernetes.nodes_of_members();
+                let mut nodes = self.unlabelled.borrow().clone();
+                nodes.extend(kubernetes.nodes_of_members());
                 self.seen.replace(nodes.clone());
                 facts.kubernetes = Some(kubernetes);
                 nodes

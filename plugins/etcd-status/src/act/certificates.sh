@@ -21,6 +21,8 @@ replace_user() { # new kubeconfig, old one
         replace "$work/new" "$2"
     elif [ "$certificate" = "$key" ]; then
         cat "$work/certificate" "$work/key" >"$work/new"
+        # The kubelet rotates its certificate only behind a link.
+        [ -e "$key" ] || { mkdir -p "${key%/*}" && ln -sf "${key%.pem}-$now.pem" "$key"; }
         replace "$work/new" "$key"
     else
         replace "$work/key" "$key"
@@ -36,9 +38,19 @@ check_user() { # kubeconfig
     } || { echo 'the file does not have its certificate and its key in the form that kubectl writes' && return 1; }
 }
 
+# For a lost one. That of the kubelet names the file that it rotates.
+restore_kubeconfig() {
+    case $1 in
+    kubelet.conf) sed 's#client-\(certificate\|key\)-data: .*#client-\1: /var/lib/kubelet/pki/kubelet-client-current.pem#' ;;
+    *) cat ;;
+    esac <"$work/$1" >"$work/$1.user"
+    replace "$work/$1.user" "$1"
+    chmod 600 "$1"
+}
+
 # Writes a new file below $work. The releases without `kubeconfig user` all choose the same subjects.
 create() { # its name in kubeadm, its path, the flags for its subject between tabs
-    case $2 in *.conf) check_user "$2" || return ;; esac
+    case $2 in *.conf) [ ! -s "$2" ] || check_user "$2" || return ;; esac
     if [ "$3" ] && [ "$keeps_subjects" ]; then
         (set -f && IFS=$(printf '\t') && kubeadm kubeconfig user --config "$work/config" $3) >"$work/user" || return
         case $2 in
@@ -76,7 +88,7 @@ issue() { # as JSON: the fields of an InitConfiguration and a ClusterConfigurati
     to_the_end
     for file in $created; do
         case $file in
-        *.conf) replace_user "$work/$file" "$file" ;;
+        *.conf) [ -s "$file" ] || restore_kubeconfig "$file"; replace_user "$work/$file" "$file" ;;
         *) replace "$work/${file%.crt}.key" "${file%.crt}.key"; replace "$work/$file" "$file" ;;
         esac
     done

@@ -75,8 +75,7 @@ impl<'a> Target<'a> {
         match task {
             Task::PutBack(files) => self.put_back(permit, files).await,
             Task::StartKubelet => self.call(permit, &["start_kubelet"], b"").await,
-            Task::StartRuntime(unit) => self.call(permit, &["start_unit", unit], b"").await,
-            Task::SwapOff => self.call(permit, &["swap_off"], b"").await,
+            Task::Repair(repair) => repair.apply(permit, self.host, None).await,
             Task::Restart(names) => {
                 let words: Vec<&str> = ["restart"]
                     .into_iter()
@@ -151,7 +150,8 @@ impl<'a> Target<'a> {
                 .flag(API_SERVER, "service-cluster-ip-range")
                 .and_then(|ranges| ranges.split(',').next()),
         );
-        let init = json!({"localAPIEndpoint": {"advertiseAddress": address},
+        let port: Option<u16> = plane.flag(API_SERVER, "secure-port").and_then(|port| port.parse().ok());
+        let init = json!({"localAPIEndpoint": {"advertiseAddress": address, "bindPort": port},
             "nodeRegistration": {"name": name, "criSocket": "unix:///run/unused.sock"}});
         let cluster = json!({"networking": {"serviceSubnet": services}, "apiServer": {"certSANs": hosts("apiserver")},
             "etcd": {"local": {"serverCertSANs": hosts("etcd-server"), "peerCertSANs": hosts("etcd-peer")}}});

@@ -5,7 +5,12 @@ use std::{fs::File, io::Read as _, path::Path, time::Duration};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use futures::future::join_all;
 use kube::ResourceExt as _;
-use upkeep::{Result, maintenance::Permit, ui::list};
+use upkeep::{
+    Result,
+    health::{Depth, Swap, View, examine},
+    maintenance::Permit,
+    ui::list,
+};
 
 use super::{
     node::{self, Target},
@@ -99,10 +104,11 @@ impl Runner<'_> {
         let restarts = nodes.iter().map(async |node| {
             let host = self.access.host(node)?;
             let local = machines::look(host.clone(), LIMIT).await.machine.local.ok()?;
-            let will_return: bool = local.is_root
-                && local.kubelet == "active"
-                && local.control_plane.swap.is_none()
-                && !local.has_expired_kubelet();
+            let mut view = View::default();
+            view.depth = Depth::Units;
+            let swap: Swap = examine(&host, &[], &view).await.ok()?.swap;
+            let will_return: bool =
+                local.is_root && local.kubelet == "active" && swap == Swap::Harmless && !local.has_expired_kubelet();
             will_return
                 .then_some(node::change(permit, &host, &["restart"], b"", LIMIT))?
                 .await

@@ -1,11 +1,15 @@
 //! The loop of an operation.
 
-use std::{collections::BTreeSet, time::Instant};
+use std::{
+    collections::BTreeSet,
+    time::{Duration, Instant},
+};
 
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     endpoint::Clients,
+    health::Depth,
     maintenance::{Lock, Maintenance, Permit, Question},
     ui::{Ui, escape},
 };
@@ -22,6 +26,8 @@ use crate::{
     plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, plan},
     render::operation::{self as render, Report},
 };
+
+const LONG_WAIT: Duration = Duration::from_secs(60);
 
 pub(super) struct Runner<'a> {
     pub access: &'a Access,
@@ -84,6 +90,9 @@ impl<'a> Runner<'a> {
         consent: Option<&'a Consent>,
         ui: &'a Ui,
     ) -> Self {
+        if matches!(operation, Operation::Recover) {
+            access.examine_nodes(Depth::Whole);
+        }
         Self {
             access,
             operation,
@@ -190,6 +199,7 @@ impl<'a> Runner<'a> {
             let step: Step = match self.next_step(goal).await {
                 Ok(Some(step)) => step,
                 Ok(None) => return Ok(()),
+                Err(error) if error.exit() == Exit::Incomplete && self.cluster().needs_user() => return Err(error),
                 Err(error) => {
                     wait.retry("etcd", error).await?;
                     continue;
@@ -222,6 +232,14 @@ impl<'a> Runner<'a> {
     }
 
     async fn next_step(&mut self, goal: &Goal) -> Result<Option<Step>> {
+        // A restore stops static pods itself, so only a long wait is worth their diagnosis.
+        if matches!(self.operation, Operation::Restore { .. }) {
+            self.access.examine_nodes(if self.history.elapsed > LONG_WAIT {
+                Depth::Whole
+            } else {
+                Depth::Units
+            });
+        }
         self.look = self.access.look().await;
         if self.operation.is_recovery() {
             self.look.ask_control_plane().await;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use upkeep::{
     Error, Exit, Result,
     error::status,
+    health::Link,
     ssh::Host,
     ui::{command, escape, given_flags, list},
 };
@@ -89,16 +90,17 @@ impl Runner<'_> {
             .diagnosis
             .findings
             .iter()
-            .filter(|finding| finding.level > Level::Info);
+            // The error of the run has the broken links.
+            .filter(|finding| finding.level > Level::Info && finding.id != "N1");
         findings.for_each(|finding| self.ui.paragraph(&self.ui.styles().finding(finding, 8)));
     }
 
-    /// Adds the first one of each node.
+    /// Adds the first broken link of each node.
     pub(super) fn with_broken_links(&self, error: Error) -> Error {
         let cluster = self.cluster();
         let nodes = cluster
             .control_plane()
-            .filter(|node| self.operation.is_recovery() && (node.local.is_running || !cluster.is_stacked));
+            .filter(|node| self.operation.is_recovery() && !chain::explains_stopped_etcd(&node.local));
         nodes.fold(error, |error, node| match chain::first(&node.name, &node.local) {
             Some(broken) => error
                 .caused_by(format!("node {}: {}", node.name, broken.evidence))
@@ -119,6 +121,21 @@ impl Runner<'_> {
         };
         self.ui
             .status(&escape(&format!("the control plane works on {}", list(&names, 7))));
+        for node in cluster.control_plane() {
+            if let Some(fault) = &node
+                .local
+                .control_plane
+                .health
+                .fault
+                .as_ref()
+                .filter(|fault| fault.link == Link::PodNetwork)
+            {
+                self.ui.note(&escape(&format!(
+                    "node {}: {}; {}",
+                    node.name, fault.summary, fault.hint
+                )));
+            }
+        }
         let unread: Vec<&String> = cluster
             .addresses
             .keys()

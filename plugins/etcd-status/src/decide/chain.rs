@@ -2,9 +2,11 @@
 
 use jiff::Timestamp;
 use serde_json::Value;
-use upkeep::{machine::DISABLE_FSTAB_SWAP, ui::command};
+use upkeep::{
+    health::{Fault, Link, Outlook},
+    ui::command,
+};
 
-use super::{rejoin_command, ssh_command};
 use crate::facts::{
     Local, MANIFESTS,
     control_plane::{COMPONENTS, ControlPlane, Query},
@@ -29,55 +31,38 @@ fn with_error(text: &str, error: &str) -> String {
     }
 }
 
-/// Why no static pod can start, and the step by hand.
-pub fn of_host(node: &str, local: &Local) -> Option<Broken> {
-    let on_node = |command: &str| format!("on node {node}, as root: '{command}'");
-    let (unit, error) = local.control_plane.stopped.first()?;
-    let (evidence, hint) = match unit.as_str() {
-        "kubelet" if local.control_plane.swap.is_some() => (
-            "the kubelet does not start, because swap is on".to_owned(),
-            on_node(&format!(
-                "swapoff -a; {DISABLE_FSTAB_SWAP}; systemctl mask swap.target; systemctl restart kubelet"
-            )),
-        ),
-        "kubelet" if local.has_expired_kubelet() => (
-            "the kubelet does not start, because its client certificate has expired".to_owned(),
-            format!(
-                "with the key of a valid CA on the node, '{}' renews it",
-                ssh_command(&["recover"])
-            ),
-        ),
-        _ if error.is_empty() => (
-            format!("{unit} is stopped"),
-            on_node(&command("systemctl start", [unit.as_str()])),
-        ),
-        _ => (
-            format!("{unit} does not start: {error}"),
-            format!(
-                "correct that; then {}",
-                on_node(&command("systemctl restart", [unit.as_str()]))
-            ),
-        ),
-    };
-    Some(Broken {
-        until: "runs its kubelet",
-        evidence,
-        hint,
-    })
+impl From<&Fault> for Broken {
+    fn from(fault: &Fault) -> Self {
+        Self {
+            until: if fault.link <= Link::Kubelet {
+                "runs its kubelet"
+            } else {
+                "runs its control plane"
+            },
+            evidence: fault.text(),
+            hint: fault.hint.clone(),
+        }
+    }
 }
 
-/// etcd is not part of it. What was not asked counts as broken.
+/// Whether L1 or M12 says why the static pod of etcd does not run.
+pub fn explains_stopped_etcd(local: &Local) -> bool {
+    let is_moved = |fault: &Fault| fault.link == Link::Etcd && fault.id == "missing-manifest";
+    local.is_stopped() && (local.manifest().is_some() || local.control_plane.fault().is_some_and(is_moved))
+}
+
+/// The diagnosis of the node, and then the proofs of `recover`. What was not asked counts as broken.
 pub fn first(node: &str, local: &Local) -> Option<Broken> {
     let plane: &ControlPlane = &local.control_plane;
-    let queries = [Query::Ready, Query::Lease(COMPONENTS[1]), Query::Lease(COMPONENTS[2])];
-    let components = || {
-        COMPONENTS
-            .into_iter()
-            .zip(&queries)
-            .find_map(|(name, query)| of_pod(node, plane, name).or_else(|| of_answer(node, plane, query)))
-    };
+    let usual = [
+        Query::Ready,
+        Query::Lease(COMPONENTS[1]),
+        Query::Lease(COMPONENTS[2]),
+        Query::Lease("kubelet"),
+        Query::Node,
+    ];
     let rest = || {
-        [Query::Lease("kubelet"), Query::Node]
+        usual
             .iter()
             .chain(plane.answers.keys())
             .find_map(|query| of_answer(node, plane, query))
@@ -87,32 +72,10 @@ pub fn first(node: &str, local: &Local) -> Option<Broken> {
         let was_asked: bool = plane.serves() && plane.answers.contains_key(&Query::Endpoint);
         of_answer(node, plane, &Query::Endpoint).filter(|_| was_asked)
     };
-    of_host(node, local).or_else(endpoint).or_else(components).or_else(rest)
-}
-
-fn of_pod(node: &str, plane: &ControlPlane, name: &str) -> Option<Broken> {
-    let (evidence, hint) = match plane.errors.get(name) {
-        _ if !plane.has(name) => (
-            format!("{MANIFESTS}/{name}.yaml is missing or invalid"),
-            format!(
-                "restore it from a backup; or, while another control plane node works: '{}'",
-                rejoin_command(node)
-            ),
-        ),
-        _ if plane.started.contains_key(name) => return None,
-        error => (
-            with_error(&format!("{name} does not run"), error.map_or("", String::as_str)),
-            format!(
-                "correct {MANIFESTS}/{name}.yaml or the file that the error names; {}",
-                log(node, name)
-            ),
-        ),
-    };
-    Some(Broken {
-        until: "runs its control plane",
-        evidence,
-        hint,
-    })
+    match plane.fault() {
+        Some(fault) if fault.link < Link::Access || fault.outlook == Outlook::Lasts => Some(fault.into()),
+        fault => endpoint().or(fault.map(Broken::from)).or_else(rest),
+    }
 }
 
 fn endpoint_hint(node: &str, plane: &ControlPlane) -> String {
@@ -148,7 +111,7 @@ fn of_answer(node: &str, plane: &ControlPlane, query: &Query) -> Option<Broken> 
                 .into_iter()
                 .flatten()
                 .find(|condition| condition["type"] == "Ready");
-            if ready.is_some_and(|ready| ready["status"] == "True") {
+            if ready.is_some_and(|ready| ready["status"] == "True" || lacks_only_network(ready)) {
                 return None;
             }
             ready
@@ -182,14 +145,7 @@ fn of_answer(node: &str, plane: &ControlPlane, query: &Query) -> Option<Broken> 
             format!("{name} does not work"),
             log(node, name),
         ),
-        Query::Node => (
-            "is Ready",
-            "its Node is not Ready".to_owned(),
-            format!(
-                "for the pod network: '{}'",
-                command("kubectl cni-purge doctor", ["--sudo"])
-            ),
-        ),
+        Query::Node => ("is Ready", "its Node is not Ready".to_owned(), log(node, "kubelet")),
         Query::OtherReady(address) => (
             "reaches the other API servers",
             format!("the API server at {address} is not ready"),
@@ -201,6 +157,13 @@ fn of_answer(node: &str, plane: &ControlPlane, query: &Query) -> Option<Broken> 
         evidence: with_error(&text, &why),
         hint,
     })
+}
+
+/// No repair of the control plane installs a CNI.
+fn lacks_only_network(ready: &Value) -> bool {
+    ready["message"]
+        .as_str()
+        .is_some_and(|text| text.contains("NetworkReady=false") && !text.starts_with('['))
 }
 
 /// A renewal from before the start of the process can be that of the one that has ended.

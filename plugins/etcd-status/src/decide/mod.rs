@@ -43,7 +43,7 @@ pub struct Diagnosis {
     pub rows: Vec<Row>,
     /// Endpoints that belong to no member of the list.
     pub other_endpoints: Vec<OtherEndpoint>,
-    /// The worst first.
+    /// The broken links of nodes first, then the worst.
     pub findings: Vec<Finding>,
     /// All alarms, also those of removed members.
     pub alarms: Alarms,
@@ -109,6 +109,15 @@ pub fn decide(facts: &Facts) -> Diagnosis {
     let mut findings = checks::all(facts, &clusters, &rows, verdict);
     // Stable: within a level, findings keep the order of the checks.
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
+    // A broken link is the cause of a stopped member, and of what follows from that.
+    if facts
+        .machines
+        .iter()
+        .flat_map(|machine| &machine.local)
+        .any(|local| local.control_plane.fault().is_some())
+    {
+        findings.sort_by_key(|finding| !["N1", "L1"].contains(&finding.id));
+    }
     Diagnosis {
         verdict,
         margin: rows.margin(),

@@ -3,7 +3,10 @@
 use std::{collections::BTreeMap, path::Path};
 
 use serde_json::Value;
-use upkeep::tls::Shown;
+use upkeep::{
+    health::{Diagnosis, Fault, Link},
+    tls::Shown,
+};
 
 use super::{Local, MANIFESTS, Manifest, flag};
 
@@ -57,12 +60,9 @@ pub struct ControlPlane {
     pub started: BTreeMap<String, i64>,
     /// When the files of [`LEAVES`] were written.
     pub written: BTreeMap<&'static str, i64>,
-    /// The units of the runtime and the kubelet that do not run, each with its last error.
-    pub stopped: Vec<(String, String)>,
-    /// The last errors of static pods that do not run.
-    pub errors: BTreeMap<String, String>,
-    /// If swap is on and the kubelet forbids that: whether its content fits into memory.
-    pub swap: Option<bool>,
+    pub health: Diagnosis,
+    /// Why `health` is empty, if its reading has failed.
+    pub unexamined: Option<String>,
     pub now: i64,
     /// What API servers have answered to the node. Only `recover` asks.
     pub answers: BTreeMap<Query, Result<Value, String>>,
@@ -137,6 +137,31 @@ impl ControlPlane {
             .filter(|pod| self.static_pods().all(|running| running.name != pod.name))
     }
 
+    /// Its first broken link. A control plane works without a pod network.
+    pub fn fault(&self) -> Option<&Fault> {
+        self.health
+            .fault
+            .as_ref()
+            .filter(|fault| fault.link != Link::PodNetwork)
+    }
+
+    /// A fault up to this link that no wait and no restart can end.
+    pub fn lasting_fault(&self, last: Link) -> Option<&Fault> {
+        self.fault().filter(|fault| fault.link <= last && fault.needs_user())
+    }
+
+    /// Whether a component fails because this certificate, its key or its kubeconfig is missing or empty.
+    pub fn lacks(&self, leaf: &Leaf) -> bool {
+        let missing: Option<&str> = self
+            .fault()
+            .filter(|fault| fault.id == "missing-file")
+            .and_then(|fault| fault.file.as_deref());
+        missing.is_some_and(|file| {
+            file.replace(".key", ".crt").strip_prefix("/etc/kubernetes/") == Some(leaf.file)
+                || (leaf.name == KUBELET && file == "/var/lib/kubelet/pki/kubelet-client-current.pem")
+        })
+    }
+
     pub fn serves(&self) -> bool {
         self.answers.get(&Query::Ready).is_some_and(Result::is_ok)
     }
@@ -148,12 +173,13 @@ impl Local {
         self.certificates.get(&format!("/etc/kubernetes/{file}"))?.first()
     }
 
-    /// Whether kubeadm has made it a control plane node.
+    /// Whether kubeadm has made it a control plane node. One of its files can be lost.
     pub(crate) fn is_control_plane(&self) -> bool {
-        self.installer.distribution().is_none()
-            && [KUBELET, "scheduler.conf"]
-                .iter()
-                .all(|file| self.control_plane.written.contains_key(file))
+        let files = [KUBELET, "scheduler.conf", "controller-manager.conf"];
+        let present = files
+            .iter()
+            .filter(|file| self.control_plane.written.contains_key(*file));
+        self.installer.distribution().is_none() && present.count() >= 2
     }
 
     /// The name of its Node.

@@ -1,6 +1,8 @@
-//! Certificates of kubeadm that have expired, or belong to another node. No CA is ever replaced.
+//! Certificates of kubeadm that have expired, are missing, or belong to another node. No CA is ever replaced.
 
 use std::collections::BTreeSet;
+
+use upkeep::health::{Link, Swap};
 
 use super::{Issued, Node, Planner, Task};
 use crate::{
@@ -46,16 +48,25 @@ impl Planner<'_> {
     }
 
     /// Why its kubelet would not return from a restart.
-    pub fn kubelet_obstacle(&self, node: &Node) -> Option<&'static str> {
-        let has_expired: bool = node.local.has_expired_kubelet() && !self.has_issued(node, KUBELET);
-        let has_swap: bool = node.local.control_plane.swap == Some(false);
+    pub fn kubelet_obstacle<'n>(&self, node: &'n Node) -> Option<&'n str> {
+        let plane = &node.local.control_plane;
+        let is_renewed: bool = self.has_issued(node, KUBELET);
+        let has_expired: bool = node.local.has_expired_kubelet() && !is_renewed;
+        let has_swap: bool = plane.health.swap == Swap::TooLarge;
+        // Disk pressure or a closed port does not keep a kubelet that works from a restart.
+        let is_down: bool = !plane.health.stopped.is_empty() || !node.local.is_running;
+        let fault = plane
+            .lasting_fault(Link::Kubelet)
+            .filter(|fault| is_down && !(is_renewed && fault.ends_with_join));
         has_expired
             .then_some("its client certificate has expired")
             .or(has_swap.then_some("swap is on, and its content does not fit into memory"))
+            .or(fault.map(|fault| fault.summary.as_str()))
+            .or(plane.unexamined.as_deref())
     }
 
     fn due(&self, node: &Node, leaf: &'static Leaf, renews: bool) -> Option<Issued> {
-        let (certificate, plane) = (node.local.certificate(leaf.file)?, &node.local.control_plane);
+        let plane = &node.local.control_plane;
         let hosts_of = |flag: &str| {
             node.flag(flag)
                 .unwrap_or_default()
@@ -79,11 +90,25 @@ impl Planner<'_> {
             ),
             _ => (None, BTreeSet::new()),
         };
+        let Some(certificate) = node.local.certificate(leaf.file) else {
+            hosts.extend(host(&plane.endpoint).filter(|_| leaf.name == "apiserver"));
+            return plane.lacks(leaf).then(|| Issued {
+                leaf,
+                why: if hosts.is_empty() {
+                    "missing"
+                } else {
+                    "missing; names that were added by hand are lost"
+                }
+                .to_owned(),
+                hosts: hosts.into_iter().filter(|host| is_plain(host)).collect(),
+            });
+        };
         let missing: Option<String> = hosts.iter().find(|host| !certificate.is_for(host)).cloned();
         let why: String = match &missing {
             _ if file.is_some_and(|file| file.strip_prefix("/etc/kubernetes/") != Some(leaf.file)) => return None,
             Some(host) => format!("not valid for {host}"),
             None if certificate.not_after < self.cluster.now.as_second() => "expired".to_owned(),
+            None if plane.lacks(leaf) => "its key is missing".to_owned(),
             None if renews && (leaf.name != KUBELET || self.kubelet_obstacle(node).is_none()) => {
                 "--renew-certs".to_owned()
             }

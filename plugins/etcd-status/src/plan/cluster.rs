@@ -132,7 +132,7 @@ impl Cluster {
             causes: diagnosis
                 .findings
                 .iter()
-                .filter(|finding| ["L1", "M12", "C5"].contains(&finding.id))
+                .filter(|finding| ["N1", "L1", "M12", "C5"].contains(&finding.id))
                 .map(|finding| (finding.evidence.clone(), finding.hint.clone().unwrap_or_default()))
                 .collect(),
             is_lost: diagnosis.verdict == Verdict::Lost,

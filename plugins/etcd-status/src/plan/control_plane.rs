@@ -2,12 +2,15 @@
 
 use std::time::Duration;
 
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    health::{Link, Outlook, Repair, Swap},
+};
 
 use super::{Node, Planner, Task, restarts::with_old_certificates};
 use crate::{
     decide::chain,
-    facts::control_plane::{API_SERVER, COMPONENTS, Query},
+    facts::control_plane::{API_SERVER, COMPONENTS, ControlPlane, Query},
 };
 
 /// For so long after the last repair, a control plane can still be starting, and electing its leaders.
@@ -15,16 +18,41 @@ const STARTING: Duration = Duration::from_secs(120);
 /// The same for a kubelet, and for a container that it starts at once. systemd pauses for 10 s.
 pub const PROMPTLY: Duration = Duration::from_secs(15);
 
+/// How long after the last repair a broken link is worth a wait.
+fn patience(plane: &ControlPlane) -> Duration {
+    match plane.fault().map(|fault| fault.outlook) {
+        Some(Outlook::Lasts) => Duration::ZERO,
+        Some(Outlook::Crashes) => PROMPTLY * 2,
+        Some(Outlook::Settles) => STARTING * 2,
+        _ => STARTING,
+    }
+}
+
 impl Planner<'_> {
     pub fn start_runtime(&mut self, node: &Node) {
-        for (unit, _) in node
-            .local
-            .control_plane
-            .stopped
-            .iter()
-            .filter(|(unit, _)| unit != "kubelet")
+        let plane: &ControlPlane = &node.local.control_plane;
+        if plane.lasting_fault(Link::Runtime).is_none() {
+            for unit in plane.health.stopped.iter().filter(|unit| *unit != "kubelet") {
+                self.once(node, Task::Repair(Repair::Start(unit.clone())));
+            }
+        }
+    }
+
+    /// The repairs of the diagnosis that have no rule of their own here.
+    pub fn repair_host(&mut self, node: &Node) {
+        let plane: &ControlPlane = &node.local.control_plane;
+        let of_fault: Option<Repair> = plane.fault().and_then(|fault| match fault.repair.as_ref()? {
+            // It would end a member that runs.
+            Repair::Restart(unit) if unit == "docker" && node.local.is_running => None,
+            Repair::Restart(unit) if unit == fault.component => fault.repair.clone(),
+            Repair::Resume(..) | Repair::RestoreCa => fault.repair.clone(),
+            _ => None,
+        });
+        for repair in of_fault
+            .into_iter()
+            .chain(plane.health.disabled.iter().cloned().map(Repair::Enable))
         {
-            self.once(node, Task::StartRuntime(unit.clone()));
+            self.once(node, Task::Repair(repair));
         }
     }
 
@@ -32,7 +60,7 @@ impl Planner<'_> {
         self.start_runtime(node);
         // With swap on, it is active for a moment at each try.
         let is_down: bool = !["active", ""].contains(&node.local.kubelet.as_str())
-            || (node.local.control_plane.swap.is_some() && !node.local.is_running);
+            || (node.local.control_plane.health.swap != Swap::Harmless && !node.local.is_running);
         if is_down
             && self.kubelet_obstacle(node).is_none()
             && !self.tasks(node).iter().any(|task| task.starts_kubelet())
@@ -47,7 +75,12 @@ impl Planner<'_> {
                 "the kubelet of node {} would not start again: {why}",
                 node.name
             ))
-            .hint("correct that first"))
+            .hint(
+                node.local
+                    .control_plane
+                    .fault()
+                    .map_or("correct that first", |fault| &fault.hint),
+            ))
         })
     }
 
@@ -87,16 +120,7 @@ impl Planner<'_> {
         }
         let has_steps: bool = !self.plan.steps.is_empty();
         for node in &nodes {
-            let plane = &node.local.control_plane;
-            // Also a new kubelet has not helped.
-            let crashes: bool = self.tasks(node).contains(&&Task::Restart(Vec::new()))
-                && COMPONENTS.iter().any(|name| !plane.started.contains_key(*name));
-            let patience: Duration =
-                if crashes || !plane.stopped.is_empty() || !COMPONENTS.iter().all(|name| plane.has(name)) {
-                    PROMPTLY * 2
-                } else {
-                    STARTING
-                };
+            let patience: Duration = patience(&node.local.control_plane);
             match chain::first(&node.name, &node.local) {
                 _ if has_steps => self.wait(&node.name, "has a working control plane"),
                 Some(broken) if self.history.elapsed < patience => self.wait(&node.name, broken.until),
@@ -149,12 +173,13 @@ impl Planner<'_> {
                 .any(|task| matches!(task, Task::Restart(done) if done.contains(name)))
         });
         let is_late: bool = has_waited
+            && plane.lasting_fault(Link::Node).is_none()
             && COMPONENTS
                 .iter()
                 .any(|name| plane.has(name) && !plane.started.contains_key(*name))
             && !tasks.contains(&&Task::Restart(Vec::new()));
         let can_restart: bool =
-            self.kubelet_obstacle(node).is_none() && (plane.stopped.is_empty() || !self.plan.steps.is_empty());
+            self.kubelet_obstacle(node).is_none() && (plane.health.stopped.is_empty() || !self.plan.steps.is_empty());
         (can_restart && (is_late || !names.is_empty())).then_some(names)
     }
 }

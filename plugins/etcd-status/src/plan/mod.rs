@@ -22,7 +22,10 @@ mod tests;
 
 use std::time::Duration;
 
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    health::{Repair, Swap},
+};
 
 pub use self::{
     cluster::{Cluster, Node},
@@ -135,8 +138,8 @@ impl Planner<'_> {
     }
 
     fn on(&mut self, node: &Node, task: Task) -> &mut Step {
-        if task.starts_kubelet() && node.local.control_plane.swap == Some(true) {
-            self.once(node, Task::SwapOff);
+        if task.starts_kubelet() && node.local.control_plane.health.swap == Swap::Removable {
+            self.once(node, Task::Repair(Repair::SwapOff));
         }
         self.push(&node.name, Action::OnNode(task))
     }

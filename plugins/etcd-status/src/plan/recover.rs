@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use upkeep::{Error, Result};
+use upkeep::{Error, Result, health::Link};
 use upkeep_etcd::{Id, metrics::Alarm};
 
 use super::{
@@ -105,9 +105,7 @@ impl Planner<'_> {
                 .filter(|node| !self.cluster.is_stacked && node.manifest().is_none())
                 .cloned(),
         ) {
-            self.issue_certificates(&node, renews);
-            self.put_back(&node);
-            self.start_kubelet(&node);
+            self.repair(&node, renews);
         }
         let mut starting: Vec<String> = Vec::new();
         for node in self.cluster.kubeadm_nodes().cloned().collect::<Vec<Node>>() {
@@ -122,13 +120,14 @@ impl Planner<'_> {
             if !self.may_start(&node) {
                 continue;
             }
-            self.issue_certificates(&node, renews);
-            self.put_back(&node);
-            self.start_kubelet(&node);
+            self.repair(&node, renews);
             if peer.as_ref().is_some_and(Peer::works) {
                 continue;
             }
             let has_steps = self.plan.steps.iter().any(|step| step.member == node.name);
+            if !has_steps && node.local.control_plane.lasting_fault(Link::Etcd).is_some() {
+                continue;
+            }
             let is_up = peer.is_some_and(|peer| peer.life == Life::Waits);
             // Enough members run: they are electing a leader.
             let running = self.cluster.voters().filter(|peer| peer.answers).count();
@@ -137,7 +136,7 @@ impl Planner<'_> {
 
             let is_due = !node.local.is_running && node.local.kubelet == "active" && !node.local.has_crashed();
             let patience = match () {
-                () if !node.local.control_plane.stopped.is_empty() || node.local.damage().is_some() => PROMPTLY,
+                () if !node.local.control_plane.health.stopped.is_empty() || node.local.damage().is_some() => PROMPTLY,
                 () if is_due || (node.local.is_running && !self.tasks(&node).is_empty()) => BACK_OFF,
                 () => STARTING,
             };
@@ -156,6 +155,13 @@ impl Planner<'_> {
             }
         }
         starting.iter().for_each(|name| self.wait(name, "is healthy"));
+    }
+
+    fn repair(&mut self, node: &Node, renews: bool) {
+        self.repair_host(node);
+        self.issue_certificates(node, renews);
+        self.put_back(node);
+        self.start_kubelet(node);
     }
 
     fn may_start(&mut self, node: &Node) -> bool {

@@ -1,5 +1,6 @@
 //! One step of an operation.
 
+use upkeep::health::Repair;
 use upkeep_etcd::{Id, quorum::Margin};
 
 use crate::facts::{
@@ -54,9 +55,8 @@ pub enum Task {
     /// Moves these files into the folder of the kubelet.
     PutBack(Vec<String>),
     StartKubelet,
-    /// The unit of a container runtime.
-    StartRuntime(String),
-    SwapOff,
+    /// One that all plugins share. The start of a kubelet is none, because it also concerns etcd.
+    Repair(Repair),
     Issue(Vec<Issued>),
     /// Ends these static pods, and restarts the kubelet, which then starts all without a delay.
     Restart(Vec<String>),
@@ -92,8 +92,7 @@ impl Task {
             Self::StartKubelet | Self::Restart(_) | Self::Stop | Self::Start { .. } => true,
             Self::Issue(all) => all.iter().any(|one| one.leaf.name == KUBELET),
             Self::PutBack(_)
-            | Self::StartRuntime(_)
-            | Self::SwapOff
+            | Self::Repair(_)
             | Self::RestartWatchers
             | Self::UploadTool(_)
             | Self::Record(_)
@@ -122,8 +121,8 @@ impl Step {
             Action::OnNode(Task::PutBack(_)) => "move-manifests",
             Action::OnNode(Task::StartKubelet) => "start-kubelet",
             Action::OnNode(Task::Issue { .. }) => "issue-certificate",
-            Action::OnNode(Task::StartRuntime(_)) => "start-runtime",
-            Action::OnNode(Task::SwapOff) => "swap-off",
+            Action::OnNode(Task::Repair(Repair::Start(_))) => "start-runtime",
+            Action::OnNode(Task::Repair(repair)) => repair.name(),
             Action::OnNode(Task::Restart(_)) => "restart",
             Action::OnNode(Task::RestartWatchers) => "restart-watchers",
             Action::OnNode(Task::UploadTool(_)) => "upload-etcdutl",

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use upkeep::Error;
+use upkeep::{Error, Exit, health::Link};
 
 use super::{Cluster, Node, cluster::Peer, copies, restore::old_members};
 use crate::{
@@ -16,6 +16,13 @@ impl Cluster {
         let mut ranked: Vec<&Peer> = self.voters().filter(|peer| peer.answers).collect();
         ranked.sort_by_key(|peer| Reverse((peer.index, peer.revision)));
         ranked
+    }
+
+    /// Whether a known cause that only the user can end keeps a member from working.
+    pub fn needs_user(&self) -> bool {
+        self.nodes
+            .iter()
+            .any(|node| node.local.control_plane.lasting_fault(Link::Etcd).is_some())
     }
 
     pub fn survivors(&self) -> Error {
@@ -40,7 +47,13 @@ impl Cluster {
                     .is_some_and(|node| node.local.has_data() && node.local.damage().is_none())
         };
         if voters.iter().filter(is_sound).count() * 2 > voters.len() {
-            return error.hint("enough members have their data, so do not restore: correct the cause, and re-run");
+            return error
+                .with_exit(if self.needs_user() {
+                    Exit::Incomplete
+                } else {
+                    Exit::Refused
+                })
+                .hint("enough members have their data, so do not restore: correct the cause, and re-run");
         }
         let ranked = self.ranked();
         error = copies::lines(self).into_iter().fold(error, Error::caused_by);

@@ -3,7 +3,6 @@
 use serde::Serialize;
 use upkeep::{
     Error,
-    machine::DISABLE_FSTAB_SWAP,
     ui::{Ui, escape, human_bytes},
 };
 
@@ -70,11 +69,7 @@ fn task_words(task: &Task) -> (String, String) {
             )
         }
         Task::StartKubelet => both("start the kubelet, and restart the API server", "kubelet started"),
-        Task::StartRuntime(unit) => (format!("start {unit}"), format!("{unit} started")),
-        Task::SwapOff => both(
-            "turn swap off until the next boot: the kubelet does not start with it",
-            &format!("swap turned off; '{DISABLE_FSTAB_SWAP}; systemctl mask swap.target' there keeps it off"),
-        ),
+        Task::Repair(repair) => (repair.planned(), repair.result()),
         Task::Issue(all) => {
             let group = |alike: &[Issued]| {
                 format!(

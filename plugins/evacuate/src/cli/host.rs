@@ -13,12 +13,16 @@ use upkeep::{
 use super::Cli;
 use crate::rules::host::{
     HostOptions,
-    Operation::{self, PruneImages, Reboot, Rejoin, Reset, Shutdown},
+    Operation::{self, PruneImages, Reboot, Rejoin, Repair, Reset, Shutdown},
 };
 
 #[derive(clap::Args, Debug, Clone, Default)]
 #[command(next_help_heading = "Machine options (by SSH, as root)", mut_args = switch)]
 pub struct HostArgs {
+    /// Say why a node does not work, and repair it with the least force; no pod is evicted
+    #[arg(long)]
+    repair: bool,
+
     /// Empty each node, reboot it, wait until it works, and uncordon it
     #[arg(long)]
     reboot: bool,
@@ -59,7 +63,7 @@ pub struct HostArgs {
     #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new())]
     keep_image: Vec<String>,
 
-    /// Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint, Discovery, Kured, or a check of kubeadm join
+    /// Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint, Discovery, Diagnosis, Kured, or a check of kubeadm join
     #[arg(long, value_name = "CHECK", value_delimiter = ',')]
     ignore_preflight_errors: Vec<String>,
 
@@ -91,6 +95,7 @@ impl Cli {
             (host.reset, Reset),
             (host.rejoin, Rejoin),
             (host.prune_images, PruneImages),
+            (host.repair, Repair),
         ];
         let mut chosen = flags
             .into_iter()
@@ -137,13 +142,13 @@ impl Cli {
 
     /// A flag without its operation must not start a plain evacuation.
     fn check_needs(&self, operation: Option<Operation>) -> Result<()> {
-        let (host, all) = (&self.host, [Reboot, Shutdown, Reset, Rejoin, PruneImages]);
+        let (host, all) = (&self.host, [Reboot, Shutdown, Reset, Rejoin, PruneImages, Repair]);
         let needs: [(&str, bool, &[Operation]); 8] = [
             ("--if-needed", host.if_needed, &[Reboot]),
             ("--before-reboot", host.before_reboot.is_some(), &[Reboot, Shutdown]),
             ("--gate", host.gate.is_some(), &[Reboot, Shutdown, Reset, Rejoin]),
             ("--control-plane", host.control_plane, &[Rejoin]),
-            ("--keep-image", !host.keep_image.is_empty(), &[PruneImages]),
+            ("--keep-image", !host.keep_image.is_empty(), &[PruneImages, Repair]),
             (
                 "--ignore-preflight-errors",
                 !host.ignore_preflight_errors.is_empty(),
@@ -171,8 +176,14 @@ impl Cli {
             ("delete", self.switches.delete),
             ("pod-selector", self.pod_selector.is_some()),
             ("powered-off", self.powered_off == Some(true) && operation != Reset),
-            ("parallel", self.parallel > 1 && operation.resets()),
-            ("velero", self.velero.velero.is_some() && operation == PruneImages),
+            (
+                "parallel",
+                self.parallel > 1 && (operation.resets() || operation == Repair),
+            ),
+            (
+                "velero",
+                self.velero.velero.is_some() && matches!(operation, PruneImages | Repair),
+            ),
         ];
         conflicts.into_iter().find_map(|(flag, is_set)| is_set.then_some(flag))
     }

@@ -35,6 +35,7 @@ impl Work<'_> {
         let words = ["discover", self.kubeadm.server.as_str()];
         let failure: Vec<u8> = machine::ask_with(&self.pinned(scene)?, &words, self.kubeadm.ca.as_bytes()).await?;
         case.check_discovery(String::from_utf8_lossy(&failure).trim())?;
+        super::health::before_join(self, scene).await?;
         if scene.is_control_plane(self.options) {
             for one in self.control_plane_files(scene).await?.1 {
                 let origin: &str = if one.is_borrowed {

@@ -95,6 +95,8 @@ pub struct Machine {
     /// The address of `cni0`.
     pub bridge: Option<String>,
     pub stage: Stage,
+    /// An unfinished join has restored the files of the kubelet.
+    pub has_carried_files: bool,
     /// `config.yaml` of its kubelet. Null if it is missing or invalid.
     pub kubelet_config: Value,
     /// The server in `kubelet.conf`.
@@ -321,6 +323,11 @@ impl Machine {
 
     pub fn is_joined(&self) -> bool {
         self.files.contains("kubelet.conf")
+    }
+
+    /// Then they win over a backup: the user can have corrected them since.
+    pub fn has_whole_kubelet_files(&self) -> bool {
+        !self.files.is_empty() && (self.stage != Stage::Changed || self.has_carried_files)
     }
 
     pub fn has_etcd_pod(&self) -> bool {

@@ -11,7 +11,7 @@ use super::{
     before_join::archive,
     decide::kept::add_names,
     facts::{Saved, Scene},
-    machine,
+    health, machine,
 };
 use crate::{drive::patch::post_params, facts::Ready};
 
@@ -98,9 +98,8 @@ impl Permitted<'_> {
         } else {
             ""
         };
-        Err(Error::failed(format!("kubeadm join failed on node/{name}"))
-            .caused_by(why)
-            .hint(hint))
+        let error = Error::failed(format!("kubeadm join failed on node/{name}"));
+        Err(health::explain(self, scene, error).await.caused_by(why).hint(hint))
     }
 
     /// A join would give them only the names in `kubeadm-config`.
@@ -147,7 +146,7 @@ impl Permitted<'_> {
             node if node.is_control_plane && self.kubeadm.has_own_etcd => self.missing_member(scene).await,
             _ => Ok(None),
         };
-        self.wait(name, "become Ready", lacks).await?;
+        health::unless_broken(self, scene, self.wait(name, "become Ready", lacks)).await?;
         let now = self
             .run
             .patiently(name, async || Ok(self.idle_machine(scene).await?))
@@ -172,7 +171,7 @@ impl Permitted<'_> {
                 )
             }))
         };
-        self.wait(name, "start its static pods", late).await?;
+        health::unless_broken(self, scene, self.wait(name, "start its static pods", late)).await?;
         super::proofs::after_join(self, scene).await?;
         if let Some(saved) = scene
             .saved

@@ -63,7 +63,7 @@ impl Work<'_> {
         Ok(scenes)
     }
 
-    async fn names(&self) -> Result<Vec<String>> {
+    pub(super) async fn names(&self) -> Result<Vec<String>> {
         let Some(selector) = &self.drain.selector else {
             return Ok(self.drain.names.clone());
         };

@@ -1,4 +1,4 @@
-//! Work on the machines of nodes: `--reboot`, `--shutdown`, `--reset`, `--rejoin` and `--prune-images`.
+//! Work on the machines of nodes: `--repair`, `--reboot`, `--shutdown`, `--reset`, `--rejoin` and `--prune-images`.
 //!
 //! [`look`] reads a node, [`decide`] returns its remaining steps, [`preview`] shows them and asks, [`batches`] runs them around
 //! a [`crate::Roll`], and [`steps`] makes each.
@@ -9,6 +9,7 @@ mod cluster;
 mod decide;
 mod etcd;
 mod facts;
+mod health;
 mod join;
 mod kubeadm;
 mod look;
@@ -18,6 +19,7 @@ mod preview;
 mod proofs;
 mod prune;
 mod records;
+mod repair;
 mod report;
 mod saved;
 mod steps;
@@ -142,6 +144,9 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
 impl Work<'_> {
     async fn run(&mut self) -> Result<()> {
         let time = self.time;
+        if self.options.operation == Operation::Repair {
+            return Box::pin(time.within("the nodes were repaired", repair::run(self))).await;
+        }
         let scenes = time.reading(self.first_look()).await?;
         if scenes.is_empty() {
             self.ui.status("No resources found");

@@ -168,7 +168,7 @@ impl Work<'_> {
             _ if changed.is_empty() => Vec::new(),
             Operation::Reboot => vec![ask(format!("Reboot {nodes} of {cluster}?"))],
             Operation::Shutdown => vec![ask(format!("Power off {nodes} of {cluster}?"))],
-            Operation::PruneImages => vec![ask(format!("Remove the unused images of {nodes}?"))],
+            Operation::PruneImages | Operation::Repair => vec![ask(format!("Remove the unused images of {nodes}?"))],
             Operation::Reset | Operation::Rejoin => changed.into_iter().map(by_name).collect(),
         }
     }

@@ -79,6 +79,13 @@ impl Work<'_> {
         last.map_or(Ok(()), Err)
     }
 
+    /// False if they cannot be judged.
+    pub(super) async fn has_unused_images(&self, scene: &Scene) -> bool {
+        self.judged(scene)
+            .await
+            .is_ok_and(|images| unused(&images).next().is_some())
+    }
+
     async fn judged(&self, scene: &Scene) -> Result<Vec<Judged>> {
         let case = self.case(scene, &[]);
         case.check_prune()?;

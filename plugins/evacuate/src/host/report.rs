@@ -6,6 +6,7 @@ use serde::Serialize;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
+    health::Fault,
     output::{Format, outcome},
     ui::{Ui, escape, human_bytes, list},
 };
@@ -19,9 +20,28 @@ pub struct Report {
     operation: &'static str,
     dry_run: &'static str,
     nodes: Vec<Row>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub diagnoses: Vec<Examined>,
     pub warnings: Vec<String>,
     pub backup: Option<String>,
     pub velero_backup: Option<String>,
+}
+
+/// A node of `--repair`.
+#[derive(Default, Serialize)]
+pub struct Examined {
+    pub name: String,
+    /// In the order in which they were shown: one can hide the next.
+    pub faults: Vec<Fault>,
+    pub repairs: Vec<Repaired>,
+    pub works: bool,
+}
+
+#[derive(Serialize)]
+pub struct Repaired {
+    pub action: &'static str,
+    pub description: String,
+    pub done: bool,
 }
 
 #[derive(Serialize)]
@@ -103,7 +123,10 @@ impl Report {
     }
 
     pub fn print(&self, ui: &Ui, format: Format, error: Option<&Error>) -> Result<()> {
-        if format == Format::Name {
+        if format == Format::Name && !self.diagnoses.is_empty() {
+            let working = self.diagnoses.iter().filter(|node| node.works);
+            working.for_each(|node| ui.data(&format!("node/{}", node.name)));
+        } else if format == Format::Name {
             let finished = self
                 .nodes
                 .iter()

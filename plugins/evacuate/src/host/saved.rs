@@ -44,19 +44,23 @@ impl Work<'_> {
                 &machine::ask(&self.pinned(scene)?, &words).await?,
             )?;
             // Otherwise, an earlier backup has the complete files.
-            if machine.stage != Stage::Changed || saved.archive.is_none() {
+            let is_first: bool = saved.archive.is_none();
+            if machine.stage != Stage::Changed || is_first {
                 (saved.archive, saved.extra_files) = (Some(archive), extra_files(machine));
+                saved.etcd_folder = machine.has_etcd_pod().then(|| machine.etcd_folder.clone());
+                saved.certificate_names = kept::certificate_names(scene, machine);
+                saved.server.clone_from(&machine.server);
+                saved.api_server_flags.clone_from(&machine.api_server_flags);
+            }
+            if machine.has_whole_kubelet_files() || is_first {
                 let words: Vec<&str> = ["pack_kubelet"]
                     .into_iter()
                     .chain(kept::kubelet_files(machine))
                     .collect();
                 let files: Vec<u8> = machine::ask(&self.pinned(scene)?, &words).await?;
-                saved.etcd_folder = machine.has_etcd_pod().then(|| machine.etcd_folder.clone());
-                saved.certificate_names = kept::certificate_names(scene, machine);
                 saved.kubelet_archive = Some(backup.save_file(&format!("machines/{name}.kubelet.tar.gz"), &files)?);
-                (saved.kubelet_config, saved.server) = (machine.kubelet_config.clone(), machine.server.clone());
-                (saved.kubelet_flags, saved.api_server_flags) =
-                    (machine.kubelet_flags.clone(), machine.api_server_flags.clone());
+                saved.kubelet_config.clone_from(&machine.kubelet_config);
+                saved.kubelet_flags.clone_from(&machine.kubelet_flags);
             }
         }
         let mut object: Option<(core::Node, Value)> = None;

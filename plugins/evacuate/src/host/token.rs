@@ -35,7 +35,10 @@ impl Permitted<'_> {
         let fields = [
             ("token-id", id.as_str()),
             ("token-secret", &secret),
-            ("description", &format!("kubectl evacuate {node} --rejoin")),
+            (
+                "description",
+                &format!("kubectl evacuate {node} --{}", self.options.operation.name()),
+            ),
             ("expiration", &format!("{:.0}", Timestamp::now() + LIFETIME)),
             ("usage-bootstrap-authentication", "true"),
             ("auth-extra-groups", "system:bootstrappers:kubeadm:default-node-token"),

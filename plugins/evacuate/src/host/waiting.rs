@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::DaemonSet;
 use kube::{ResourceExt as _, api::ListParams};
-use upkeep::{Error, Result, error::status, ui::Waiting};
+use upkeep::{Error, Result, error::status, health::repair_command, ui::Waiting};
 
 use super::Work;
 use crate::preflight::other_managers::{KURED_LOCK, kured_holds};
@@ -34,7 +34,12 @@ impl Work<'_> {
         missing: impl AsyncFn() -> Result<Option<String>>,
     ) -> Result<()> {
         let ended = self.run.wait(&format!("{node} to {goal}"), missing).await;
-        ended.map_err(|error| error.hint("check its console, or 'journalctl -b -u kubelet' on it"))
+        ended.map_err(|error| {
+            error.hint(format!(
+                "if its machine is on, {} says what fails; otherwise check its console",
+                repair_command(node)
+            ))
+        })
     }
 
     /// A lock that names no node, such as `manual`, only keeps kured from rebooting.

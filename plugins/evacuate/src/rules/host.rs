@@ -12,6 +12,7 @@ pub enum Operation {
     Reset,
     Rejoin,
     PruneImages,
+    Repair,
 }
 
 impl Operation {
@@ -23,6 +24,7 @@ impl Operation {
             Self::Reset => "reset",
             Self::Rejoin => "rejoin",
             Self::PruneImages => "prune-images",
+            Self::Repair => "repair",
         }
     }
 
@@ -30,21 +32,21 @@ impl Operation {
     pub fn resets(self) -> bool {
         match self {
             Self::Reset | Self::Rejoin => true,
-            Self::Reboot | Self::Shutdown | Self::PruneImages => false,
+            Self::Reboot | Self::Shutdown | Self::PruneImages | Self::Repair => false,
         }
     }
 
     pub fn cuts_power(self) -> bool {
         match self {
             Self::Reboot | Self::Shutdown => true,
-            Self::Reset | Self::Rejoin | Self::PruneImages => false,
+            Self::Reset | Self::Rejoin | Self::PruneImages | Self::Repair => false,
         }
     }
 
     /// Whether the node works afterwards.
     pub fn returns(self) -> bool {
         match self {
-            Self::Reboot | Self::Rejoin | Self::PruneImages => true,
+            Self::Reboot | Self::Rejoin | Self::PruneImages | Self::Repair => true,
             Self::Shutdown | Self::Reset => false,
         }
     }

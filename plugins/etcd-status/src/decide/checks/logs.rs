@@ -1,6 +1,7 @@
 //! L1: why etcd does not run, or does not work, by its log and the state of the kubelet.
 
 use serde::Deserialize;
+use upkeep::health::{Fault, Link, Outlook};
 
 use super::{
     super::{finding::Finding, rows::State, verdict::Verdict},
@@ -8,7 +9,6 @@ use super::{
     disks::{mount, with_disk},
     nodes::COMPARE,
 };
-use crate::decide::chain;
 use crate::facts::{Local, MANIFESTS, Machine};
 
 /// Longer messages are cut, in characters.
@@ -97,7 +97,9 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
             true => {
                 let add_disk =
                     |(why, hint): Reason| with_disk(context, machine, local, (why, context.for_kubeadm(hint)));
-                let reason = kubelet(machine, local).map(add_disk);
+                let is_certain = |fault: &&Fault| fault.link < Link::Etcd || fault.outlook == Outlook::Lasts;
+                let reason = local.control_plane.fault().filter(is_certain).map(reason_of);
+                let reason = reason.or_else(|| kubelet(machine, local).map(add_disk));
                 let reason = reason.or_else(|| known(context, machine, local));
                 ("does not run", reason.or_else(|| Some(add_disk(last(machine, local)))))
             }
@@ -110,11 +112,17 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
+fn reason_of(fault: &Fault) -> Reason {
+    let text: String = fault.text();
+    let rest: Option<&str> = text.strip_prefix("etcd does not run");
+    (
+        rest.map_or_else(|| format!(": {text}"), str::to_owned),
+        fault.hint.clone(),
+    )
+}
+
 /// Without the kubelet, nothing starts etcd.
 fn kubelet(machine: &Machine, local: &Local) -> Option<Reason> {
-    if let Some(broken) = chain::of_host(&machine.node, local) {
-        return Some((format!(": {}", broken.evidence), broken.hint));
-    }
     let (state, command) = match local.kubelet.as_str() {
         "inactive" => ("is stopped", "systemctl start kubelet"),
         "failed" | "activating" => ("does not start", "journalctl -u kubelet -n 50"),
@@ -173,17 +181,12 @@ fn last(machine: &Machine, local: &Local) -> Reason {
             format!(": {}", short(&message(line))),
             on_node(machine, "tail /var/log/pods/kube-system_etcd-*/etcd/*.log"),
         ),
-        None => (
-            local
-                .control_plane
-                .errors
-                .get("etcd")
-                .filter(|error| !error.is_empty())
-                .map_or(format!(", although its manifest is in {MANIFESTS}"), |error| {
-                    format!(": {error}")
-                }),
-            on_node(machine, "journalctl -u kubelet -n 50"),
-        ),
+        None => local.control_plane.fault().map(reason_of).unwrap_or_else(|| {
+            (
+                format!(", although its manifest is in {MANIFESTS}"),
+                on_node(machine, "journalctl -u kubelet -n 50"),
+            )
+        }),
     }
 }
 

@@ -10,6 +10,7 @@ mod disks;
 mod evidence;
 mod flags;
 mod hash;
+mod health;
 mod hints;
 mod leader;
 mod links;
@@ -37,6 +38,7 @@ type Check = fn(&Context<'_>, &mut Vec<Finding>);
 
 /// In the order in which findings of one level are shown.
 const ALL: &[Check] = &[
+    health::broken_links,
     access::denied,
     access::endpoints,
     access::no_pods,

@@ -1,17 +1,9 @@
 # Functions of read.sh for what a node runs besides etcd. They print no key.
 
-last_error() { grep -E '(^|[ "])[EF][0-9]{4} |[Ee]rror:|level=fatal|failed to' | tail -n 1 | cut -c 1-600; }
-
-started() { # name, process; sets $start
+started() { # name, process
 	start=$(sed 's/.*) //' "/proc/${2:-0}/stat" | cut -d ' ' -f 20 | grep -xE '[0-9]+') || return
 	start=$(($(sed -n 's/^btime //p' /proc/stat) + start / 100))
 	section started "$1" "$start"
-}
-
-# A unit that ends at once is active for a moment at each try.
-runs() { # unit
-	systemctl -q is-active "$1" && started "$1" "$(systemctl show -p MainPID "$1" | cut -d = -f 2)" &&
-		{ [ $(($(date +%s) - start)) -gt 3 ] || ! systemctl show -p NRestarts "$1" | grep -q '=[1-9]'; }
 }
 
 # A move changes the ctime of a file, or that of its folder without the mtime. What was moved last has run last.
@@ -58,33 +50,17 @@ installer() {
 	done
 }
 
-kubelet_and_runtime() {
-	case $(kubelet_socket) in
-	*dockershim*) units=docker ;; *cri-dockerd*) units='docker cri-docker' ;; *crio*) units=crio ;; *) units=containerd ;;
-	esac
-	for unit in $units kubelet; do
-		runs "$unit" || ! systemctl cat "$unit" >/dev/null ||
-			section stopped "$unit" "$([ "$(systemctl is-active "$unit")" = inactive ] || journalctl -b -u "$unit" -n 400 -o cat | last_error)"
-	done
-	[ -z "$(sed 1d /proc/swaps)" ] || [ "$(swap_settings)" ] ||
-		section swap '' "$(($(sed -n 's/^\(MemAvailable\|SwapFree\): *\([0-9]*\).*/+\2/p; s/^SwapTotal: *\([0-9]*\).*/-\1/p' /proc/meminfo)))"
-}
-
 control_plane() {
 	installer
 	copies etcd
-	[ -r /etc/kubernetes/kubelet.conf ] || return
-	kubelet_and_runtime
+	[ -r /etc/kubernetes/kubelet.conf ] || [ -r /etc/kubernetes/scheduler.conf ] || return
+	started kubelet "$(systemctl show -p MainPID kubelet | cut -d = -f 2)"
 	section endpoint '' "$(current_user /etc/kubernetes/admin.conf | sed -n 's/^ *server: *//p')"
 	other_pods
 	for path in /etc/kubernetes/*.conf; do section file "$(stat -Lc %Y -- "$path") $path" "$(client_certificate "$path")"; done
 	for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
 		[ $name = etcd ] || [ -e /etc/kubernetes/manifests/$name.yaml ] || copies $name
-		started $name "$(processes $name | tail -n 1)" && continue
-		log=$(ls -t /var/log/pods/kube-system_$name-*/$name/*.log | head -n 1)
-		# The kubelet knows why a container does not even start.
-		section error $name "$({ tail -n 400 "$log"; journalctl -b -u kubelet --since=-2min -n 300 -o cat | grep -F $name |
-			grep -E 'ErrImage|ImagePull|CreateContainer|RunContainer|CreatePodSandbox|MountVolume|manifest file'; } | last_error)"
+		started $name "$(processes $name | tail -n 1)"
 	done
 } 2>/dev/null </dev/null
 

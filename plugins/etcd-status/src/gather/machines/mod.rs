@@ -1,6 +1,7 @@
 //! Reads control plane nodes by SSH, and queries etcd through them.
 
 pub mod database;
+pub mod health;
 pub mod queries;
 mod raw;
 mod script;

@@ -84,10 +84,6 @@ impl Raw {
                     .control_plane
                     .started
                     .extend(text.parse().map(|time| (section.name, time))),
-                "stopped" => raw.control_plane.stopped.push((section.name, plain_error(&text))),
-                "error" => drop(raw.control_plane.errors.insert(section.name, plain_error(&text))),
-                // In kB: the memory that would be left.
-                "swap" => raw.control_plane.swap = Some(text.parse::<i64>().is_ok_and(|left| left > 200_000)),
                 "client" => raw.tool = text.into_owned(),
                 "clock" => raw.clocks.extend(text.parse::<i64>()),
                 // A process that has just ended has no command line.
@@ -307,20 +303,6 @@ fn log_line(line: &str) -> (Option<String>, bool) {
     let mut words = line.splitn(4, ' ').skip(2);
     let is_part: bool = words.next() == Some("P");
     (words.next().map(str::to_owned), is_part)
-}
-
-/// A line of a journal or of the log of a container, without the prefixes of the runtime and of klog.
-fn plain_error(line: &str) -> String {
-    let inner: Option<String> = log_line(line)
-        .0
-        .filter(|_| line.starts_with('{') || line.contains(" stderr "));
-    let line: &str = inner.as_deref().unwrap_or(line);
-    line.split_once("] ")
-        .filter(|(prefix, _)| prefix.contains(".go:"))
-        .map_or(line, |(_, text)| text)
-        .chars()
-        .take(300)
-        .collect()
 }
 
 /// Each line has a size and a name.

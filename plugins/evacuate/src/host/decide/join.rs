@@ -85,6 +85,24 @@ pub fn extra_files(machine: &Machine) -> Vec<String> {
         .collect()
 }
 
+/// Those of its earlier flags that a join gives the kubelet again.
+fn carried_flags(machine: &Machine, earlier: &BTreeMap<String, String>) -> BTreeMap<String, String> {
+    let mut flags: BTreeMap<String, String> = earlier.clone();
+    flags.retain(|name, _| !OWN_FLAGS.contains(&name.as_str()));
+    if !machine.has_pause_flag {
+        flags.remove("pod-infra-container-image");
+    }
+    flags
+}
+
+/// Whether a join leaves out the flag that an error names, because kubeadm sets it only for versions that know it.
+pub fn drops_flag(error: &str) -> bool {
+    let name: &str = error
+        .rsplit_once("unknown flag: --")
+        .map_or("", |(_, name)| name.trim_end_matches('"'));
+    OWN_FLAGS.contains(&name) || name == "pod-infra-container-image"
+}
+
 impl Case<'_> {
     /// What is left if the machine needs no join.
     pub(super) fn joined(&self, machine: &Machine) -> Option<Next> {
@@ -194,6 +212,16 @@ impl Case<'_> {
             next.warnings
                 .push("its labels and taints are unknown: this machine has no backup of the Node".to_owned());
         }
+        let saved = scene.saved.as_ref().filter(|_| !machine.has_whole_kubelet_files());
+        let flags = carried_flags(
+            machine,
+            saved.map_or(&machine.kubelet_flags, |saved| &saved.kubelet_flags),
+        );
+        if !flags.is_empty() {
+            let flags = flags.iter().map(|(name, value)| format!("--{name}={value}"));
+            next.warnings
+                .push(format!("its kubelet keeps its flags {}", list(flags, 10)));
+        }
         if let kept @ [_, ..] = &self.kubelet_differences()[..] {
             next.warnings.push(format!(
                 "its kubelet keeps its own config.yaml, which differs from the cluster in {}",
@@ -237,7 +265,7 @@ impl Case<'_> {
         let own = self
             .scene
             .read_machine()
-            .filter(|machine| machine.stage != Stage::Changed && !machine.files.is_empty());
+            .filter(|machine| machine.has_whole_kubelet_files());
         own.map(|machine| &machine.kubelet_config)
             .or(self.scene.saved.as_ref().map(|saved| &saved.kubelet_config))
             .unwrap_or(&Value::Null)
@@ -287,11 +315,7 @@ impl Case<'_> {
     /// The file `discovery` is beside it.
     pub fn join_configuration(&self, machine: &Machine, saved: &Saved, token: &str) -> Value {
         let minor = machine.kubeadm.unwrap_or_default();
-        let mut flags: BTreeMap<String, String> = saved.kubelet_flags.clone();
-        flags.retain(|name, _| !OWN_FLAGS.contains(&name.as_str()));
-        if !machine.has_pause_flag {
-            flags.remove("pod-infra-container-image");
-        }
+        let flags: BTreeMap<String, String> = carried_flags(machine, &saved.kubelet_flags);
         let (version, flags) = match minor {
             31.. => (
                 4,

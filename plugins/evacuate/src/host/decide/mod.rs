@@ -11,6 +11,7 @@ pub mod order;
 pub mod proofs;
 mod quorum;
 pub mod reboot;
+pub mod repair;
 mod reset;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
@@ -124,7 +125,7 @@ impl Case<'_> {
         let mut next = match self.options.operation {
             Operation::Reboot | Operation::Shutdown => self.reboot()?,
             Operation::Reset | Operation::Rejoin => self.reset()?,
-            Operation::PruneImages => self.check_prune().map(|()| Next {
+            Operation::PruneImages | Operation::Repair => self.check_prune().map(|()| Next {
                 steps: vec![Step::PruneImages],
                 ..Next::default()
             })?,
@@ -203,7 +204,7 @@ impl Case<'_> {
     }
 
     /// A command of a plugin that reaches nodes as this run does.
-    fn command(&self, program: &str, words: &[&str]) -> String {
+    pub fn command(&self, program: &str, words: &[&str]) -> String {
         let flags = self.options.ssh.flags(|_| true);
         command(program, words.iter().copied().chain(flags.iter().map(String::as_str)))
     }

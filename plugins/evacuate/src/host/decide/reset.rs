@@ -122,6 +122,7 @@ impl Case<'_> {
                 let verb = match operation {
                     Operation::Rejoin => "reset",
                     Operation::PruneImages => "image",
+                    Operation::Repair => "services",
                     _ => operation.name(),
                 };
                 return Err(self
@@ -201,7 +202,9 @@ impl Case<'_> {
         } else if !reports && !machine.ca.is_empty() && !shares_certificate(&machine.ca, &self.kubeadm.ca) {
             (
                 "its machine has the CA of another cluster",
-                "check the context; or first reset it with the kubeconfig of that cluster",
+                "check the context; only if that cluster is a mistake, save and delete it on the node, as root: '(umask 077; \
+                 tar -czf /root/other-cluster.$(date +%s).tar.gz --ignore-failed-read /etc/kubernetes /var/lib/etcd; [ $? -lt 2 ]) \
+                 && kubeadm reset --force'",
             )
         } else if machine.has_unclear_etcd {
             (

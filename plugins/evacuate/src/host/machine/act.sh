@@ -25,7 +25,7 @@ unpack() { # files below /etc/kubernetes; data: the archive
 
 mark() { mkdir -p /etc/kubernetes && echo "$1" >$stage && flush $stage /etc/kubernetes || exit; }
 
-finish() { rm -f $stage; }
+finish() { rm -f $stage $carried; }
 
 within_a_minute() { # a command that has to succeed
 	deadline=$(($(date +%s) + 60))
@@ -60,6 +60,7 @@ reset() { # socket, and the folder of etcd or nothing
 	to_the_end
 	mark changed
 	logged systemctl stop kubelet
+	rm -f $carried
 	# Old releases of kubeadm delete the content of a mount that is busy.
 	for path in $(cut -d ' ' -f 2 /proc/self/mounts | grep "^$(readlink -m /var/lib/kubelet)/" | sort -ru); do
 		logged umount "$path"
@@ -79,7 +80,8 @@ keep_kubelet_files() { # a file to leave out; data: the archive
 	unit=/run/systemd/system/kubelet.service.d/kubectl-upkeep.conf
 	trap 'rm -rf "$work" "$unit"; systemctl daemon-reload' EXIT
 	mkdir -p "${unit%/*}" &&
-		printf '[Service]\nExecStartPre=-%s\n' "$(command -v tar) -C /var/lib/kubelet --exclude=$1 -xzpf $work/kubelet.tar.gz" >"$unit" &&
+		printf '[Service]\nExecStartPre=-%s\n' "$(command -v tar) -C /var/lib/kubelet --exclude=$1 -xzpf $work/kubelet.tar.gz" \
+			"$(command -v touch) $carried" >"$unit" &&
 		systemctl daemon-reload || exit
 }
 

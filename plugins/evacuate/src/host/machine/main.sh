@@ -1,6 +1,8 @@
 # Runs a function of read.sh or act.sh. The input is a number, so many lines with the function and its arguments, and data.
 
 stage=/etc/kubernetes/kubectl-upkeep.v1.stage
+# The files of the kubelet are complete again, although the join has not finished. A reset deletes it with them.
+carried=/var/lib/kubelet/kubectl-upkeep.v1.carried
 
 # Without curl, it only opens a connection.
 reaches() { # URL of an API server, flags of curl

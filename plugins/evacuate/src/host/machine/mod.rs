@@ -71,7 +71,7 @@ pub async fn ask_with(host: &Host, words: &[&str], data: &[u8]) -> Result<Vec<u8
 /// Nothing while a step of another run is at work. `socket` is that of the runtime before a reset, or empty.
 /// `etcd` is the folder of the data, unless a manifest names another one.
 pub async fn read(host: &Host, options: &HostOptions, socket: &str, etcd: &str) -> Result<Option<Machine>, HostError> {
-    let function = if options.operation == Operation::PruneImages {
+    let function = if matches!(options.operation, Operation::PruneImages | Operation::Repair) {
         "identity"
     } else {
         "state"

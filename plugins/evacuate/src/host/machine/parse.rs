@@ -61,6 +61,7 @@ pub fn machine(output: &[u8]) -> Machine {
             .split_whitespace()
             .find_map(|word| Some(word.parse::<u64>().ok()? / 1024)),
         kubelet_words: text("kubelet-words").split_whitespace().map(str::to_owned).collect(),
+        has_carried_files: has("carried"),
         has_pause_flag: has("pause-flag"),
         certificate_names: certificate_names(output),
         has_unclear_etcd: has("etcd-manifest") && etcd_folder(output).is_none(),

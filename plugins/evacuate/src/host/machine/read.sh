@@ -114,6 +114,7 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket, th
 	show kubelet-flags cat /var/lib/kubelet/kubeadm-flags.env
 	show api-server grep -E '^ *- .?--' /etc/kubernetes/manifests/kube-apiserver.yaml
 	show stage cat "$stage"
+	show carried ls "$carried"
 	show etcd-manifest cat /etc/kubernetes/manifests/etcd.yaml
 	folder=$4
 	show etcd-folder readlink -m "$folder"

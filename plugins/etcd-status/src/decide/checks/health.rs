@@ -1,0 +1,28 @@
+//! N1: the first broken link of a control plane node.
+
+use upkeep::health::{Fault, Link, Outlook};
+
+use super::Context;
+use crate::decide::{Finding, Level, chain::explains_stopped_etcd};
+
+pub fn broken_links(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    // The other checks know more about etcd, and about an API server whose member does not work.
+    let adds_to_etcd = |fault: &&Fault| match fault.link {
+        _ if fault.outlook == Outlook::Lasts => true,
+        Link::Etcd => false,
+        link => link < Link::Etcd || context.rows.margin().has_quorum() || !context.facts.is_stacked(),
+    };
+    for (machine, local) in context.read().filter(|(_, local)| !explains_stopped_etcd(local)) {
+        let (node, plane) = (&machine.node, &local.control_plane);
+        findings.extend(
+            plane
+                .fault()
+                .filter(adds_to_etcd)
+                .map(|fault| fault.finding("N1", node)),
+        );
+        if let Some(why) = &plane.unexamined {
+            let evidence: String = format!("cannot examine the kubelet and the static pods of node {node}: {why}");
+            findings.push(Finding::new("N1", Level::Warn, evidence));
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! What `--repair` does next, and whether `--rejoin` can help.
+
+use std::time::Duration;
+
+use upkeep::{
+    Result,
+    health::{Diagnosis, Fault, Link, Outlook, Repair},
+};
+
+use super::{Case, Next, join::drops_flag};
+use crate::{
+    facts::Ready,
+    host::facts::{Node, Scene},
+};
+
+/// For so long after the last repair, parts that have just started are worth a wait.
+const SETTLING: Duration = Duration::from_secs(120);
+/// systemd starts a kubelet again after 10 s, and the kubelet reports within 10 more.
+const NEXT_TRY: Duration = Duration::from_secs(25);
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum Move<'a> {
+    Apply(Vec<Repair>),
+    Wait(&'a Fault),
+    /// The user has the next step.
+    Stop(&'a Fault),
+    /// The repair could start or end a member of etcd, which only `recover` can judge.
+    Recover(&'a Fault),
+    /// No link is broken. A new pod is the proof.
+    Verify,
+}
+
+/// `elapsed` is the time since the last repair, or since the beginning. No repair is made twice.
+pub fn next<'a>(diagnosis: &'a Diagnosis, done: &[Repair], elapsed: Duration) -> Move<'a> {
+    let is_new = |repair: &Repair| !done.contains(repair);
+    let enabling: Vec<Repair> = diagnosis
+        .disabled
+        .iter()
+        .cloned()
+        .map(Repair::Enable)
+        .filter(is_new)
+        .collect();
+    let Some(fault) = &diagnosis.fault else {
+        return if enabling.is_empty() {
+            Move::Verify
+        } else {
+            Move::Apply(enabling)
+        };
+    };
+    let patience: Duration = match fault.outlook {
+        Outlook::Settles => SETTLING,
+        _ if done.is_empty() || (fault.needs_user() && fault.link != Link::PodNetwork) => Duration::ZERO,
+        _ => NEXT_TRY,
+    };
+    match fault.repair.clone().filter(is_new) {
+        Some(repair) if concerns_etcd(diagnosis, &repair) => Move::Recover(fault),
+        Some(Repair::Restart(_)) | None if elapsed < patience => Move::Wait(fault),
+        Some(repair) => Move::Apply([vec![repair], enabling].concat()),
+        None => Move::Stop(fault),
+    }
+}
+
+fn concerns_etcd(diagnosis: &Diagnosis, repair: &Repair) -> bool {
+    let ends_containers: bool = matches!(repair, Repair::Start(unit) | Repair::Restart(unit) if unit == "docker");
+    diagnosis.has_etcd && (!diagnosis.runs_etcd || ends_containers)
+}
+
+/// A Ready node that is most like this one, and a control plane node, whose firewall can matter.
+pub fn references<'a>(scene: &Scene, nodes: &'a [Node]) -> Vec<&'a Node> {
+    let ready = nodes
+        .iter()
+        .filter(|node| node.name != scene.name && node.ready == Ready::True);
+    let likeness = |other: &&Node| {
+        let own: &Node = scene.node.as_ref()?;
+        Some((
+            own.is_control_plane == other.is_control_plane,
+            own.runtime == other.runtime,
+            own.system == other.system,
+        ))
+    };
+    let mut chosen: Vec<&Node> = ready.clone().max_by_key(likeness).into_iter().collect();
+    if chosen.iter().all(|node| !node.is_control_plane) {
+        chosen.extend(ready.filter(|node| node.is_control_plane).take(1));
+    }
+    chosen
+}
+
+pub fn check_rejoin(case: &Case<'_>, fault: &Fault) -> Result<()> {
+    let is_certain: bool = matches!(fault.outlook, Outlook::Lasts | Outlook::Crashes);
+    let is_dropped: bool = fault.file.as_deref() == Some("/var/lib/kubelet/kubeadm-flags.env")
+        && fault.evidence.iter().any(|line| drops_flag(line));
+    // Swap has its own check, and a join sets the flags of etcd itself.
+    if fault.ends_with_join || is_dropped || !is_certain || fault.id == "swap" || fault.link == Link::Etcd {
+        return Ok(());
+    }
+    let why: String = format!("a reset and a join would not help: {}", fault.summary);
+    let checked: Result<()> = case.check(&mut Next::default(), "Diagnosis", why, &fault.hint);
+    checked.map_err(|error| fault.details().fold(error, upkeep::Error::caused_by))
+}

@@ -1,0 +1,313 @@
+//! `--repair`. It neither cordons nor evicts, and it also works while the API server is down.
+
+use std::{
+    slice,
+    time::{Duration, Instant},
+};
+
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use k8s_openapi::api::core::v1 as core;
+use kube::Api;
+use serde_json::json;
+use upkeep::{
+    Error, Exit, Result,
+    args::DryRun,
+    health::{Bootstrap, Diagnosis, Fault, Repair, View},
+    maintenance::{Permit, Question},
+    pods::{NodePods, Role},
+    ssh::Host,
+    ui::escape,
+};
+
+use super::{
+    Permitted, Work,
+    decide::repair::{Move, next},
+    facts::{Node, Saved, Scene},
+    health::diagnose,
+    report::{Examined, Repaired},
+};
+
+/// For a request to an API server that can be the broken part.
+const ASKING: Duration = Duration::from_secs(5);
+const STARTING: Duration = Duration::from_secs(45);
+
+/// The work on one node.
+struct Target<'a> {
+    work: &'a Work<'a>,
+    scene: Scene,
+    /// Empty if the API server does not list them.
+    nodes: Vec<Node>,
+    done: Vec<Repair>,
+    has_pruned: bool,
+}
+
+pub async fn run(work: &Work<'_>) -> Result<()> {
+    let names: Vec<String> = work.names().await?;
+    if names.is_empty() {
+        work.ui.status("No resources found");
+    }
+    let mut last: Result<()> = Ok(());
+    for name in names {
+        work.report.borrow_mut().diagnoses.push(Examined {
+            name: name.clone(),
+            ..Examined::default()
+        });
+        // Each node gets its diagnosis, also after the failure of another one.
+        if let Err(error) = async { Target::find(work, name).await?.repair().await }.await {
+            std::mem::replace(&mut last, Err(error)).unwrap_or_else(|earlier| work.ui.error(&earlier));
+        }
+    }
+    last
+}
+
+/// Nothing if it does not exist.
+async fn get_node(work: &Work<'_>, name: &str) -> Result<Option<core::Node>> {
+    let api: Api<core::Node> = Api::all(work.lists.client());
+    let answer = tokio::time::timeout(ASKING, api.get_opt(name)).await;
+    work.explained(answer.map_err(|_| Error::failed("the API server does not answer"))?)
+}
+
+/// All that is known without SSH.
+fn from_api(name: &str, node: &core::Node, unread: &Error) -> Error {
+    let conditions = node.status.iter().flat_map(|status| status.conditions.iter().flatten());
+    let telling = conditions.filter(|condition| condition.type_ == "Ready" || condition.status == "True");
+    let lines = telling.map(|one| {
+        format!(
+            "{} is {}: {}",
+            one.type_,
+            one.status,
+            one.message.as_deref().unwrap_or("no message")
+        )
+    });
+    let error = Error::new(
+        Exit::Incomplete,
+        format!("cannot examine the machine of node/{name}, only its Node"),
+    );
+    let error: Error = lines
+        .chain([unread.to_string()])
+        .chain(unread.causes().to_vec())
+        .fold(error, Error::caused_by);
+    unread.hints().iter().fold(error, Error::hint)
+}
+
+impl<'a> Target<'a> {
+    async fn find(work: &'a Work<'a>, name: String) -> Result<Self> {
+        let mut scene = Scene {
+            name: name.clone(),
+            ..Scene::default()
+        };
+        let here: Option<Host> = work.hosts.this_node().filter(|host| host.node() == name);
+        let has_address: bool = here.is_some() || work.options.ssh.ssh_hosts.iter().any(|(node, _)| *node == name);
+        let object: Option<core::Node> = match get_node(work, &name).await {
+            Ok(None) => {
+                let rejoin: String = work.case(&scene, &[]).command("kubectl evacuate", &[&name, "--rejoin"]);
+                return Err(Error::failed(format!("the cluster has no node/{name}"))
+                    .hint(format!("check the name; for a deleted Node: '{rejoin}'")));
+            }
+            Ok(found) => found,
+            Err(_) if has_address => None,
+            Err(error) => {
+                return Err(error
+                    .hint(format!("without the API server, add --ssh-host={name}=ADDRESS"))
+                    .hint(format!("to repair the control plane: '{}'", recover(work, &scene))));
+            }
+        };
+        scene.node = object.clone().map(Node::from);
+        scene.saved = here.map(|host| Saved {
+            address: host.address().to_owned(),
+            ..Saved::default()
+        });
+        work.case(&scene, &[]).check_distribution()?;
+        let nodes: Vec<Node> = match object {
+            Some(_) => work.nodes().await.unwrap_or_default(),
+            None => Vec::new(),
+        };
+        scene.others = nodes.iter().filter(|node| node.name != name).cloned().collect();
+        scene.machine = Some(work.idle_machine(&scene).await);
+        let is_read: bool = scene.read_machine().is_some_and(|machine| machine.is_root);
+        match (work.pinned(&scene), object) {
+            (Err(error), Some(node)) if !is_read => Err(from_api(&name, &node, &error)),
+            (Err(error), _) => Err(error),
+            (Ok(_), _) => Ok(Self {
+                work,
+                scene,
+                nodes,
+                done: Vec::new(),
+                has_pruned: false,
+            }),
+        }
+    }
+
+    async fn repair(&mut self) -> Result<()> {
+        let work: &Work<'_> = self.work;
+        let mut since = Instant::now();
+        let mut wait = work.run.waiting();
+        loop {
+            let diagnosis: Diagnosis = self.diagnose(None).await?;
+            let is_dry: bool = work.drain.dry_run != DryRun::None;
+            match next(&diagnosis, &self.done, since.elapsed()) {
+                // A unit that exits at once needs a moment to show that.
+                Move::Wait(fault) if !is_dry || since.elapsed() < ASKING => {
+                    wait.pause(&format!("for {}", self.scene.name), &fault.summary).await?;
+                    continue;
+                }
+                Move::Apply(repairs) => {
+                    drop(wait);
+                    self.offer(diagnosis.fault.as_ref(), repairs).await?;
+                }
+                Move::Stop(fault) if self.can_prune(fault).await => {
+                    drop(wait);
+                    self.show(fault);
+                    self.has_pruned = true;
+                    work.prune(slice::from_ref(&self.scene)).await?;
+                }
+                Move::Stop(fault) | Move::Wait(fault) => return Err(self.left(fault, &fault.hint)),
+                Move::Recover(fault) => {
+                    let hint: String = format!(
+                        "the repair concerns its etcd member, so run '{}'",
+                        recover(work, &self.scene)
+                    );
+                    return Err(self.left(fault, &hint));
+                }
+                Move::Verify => {
+                    drop(wait);
+                    return self.verify(&diagnosis).await;
+                }
+            }
+            if is_dry {
+                return Ok(());
+            }
+            since = Instant::now();
+            wait = work.run.waiting();
+        }
+    }
+
+    async fn diagnose(&self, pod_failure: Option<String>) -> Result<Diagnosis> {
+        let mut view = View::default();
+        view.pod_failure = pod_failure;
+        if self.scene.node.is_some() {
+            view.node = get_node(self.work, &self.scene.name)
+                .await
+                .ok()
+                .flatten()
+                .map(|node| json!(node));
+        }
+        diagnose(self.work, &self.scene, &self.nodes, &view).await
+    }
+
+    async fn can_prune(&self, fault: &Fault) -> bool {
+        fault.id == "full-disk" && !self.has_pruned && self.work.has_unused_images(&self.scene).await
+    }
+
+    fn record(&self, change: impl FnOnce(&mut Examined)) {
+        if let Some(node) = self.work.report.borrow_mut().diagnoses.last_mut() {
+            change(node);
+        }
+    }
+
+    fn show(&self, fault: &Fault) {
+        self.record(|node| node.faults.push(fault.clone()));
+        self.work
+            .ui
+            .paragraph(&escape(&format!("node/{}: {}", self.scene.name, fault.summary)));
+        fault
+            .details()
+            .for_each(|line| self.work.ui.paragraph(&format!("  {}", escape(&line))));
+    }
+
+    /// Shows a fault that stays, and returns the end of the run.
+    fn left(&self, fault: &Fault, hint: &str) -> Error {
+        self.show(fault);
+        Error::new(Exit::Incomplete, format!("node/{} is not repaired", self.scene.name)).hint(hint)
+    }
+
+    async fn offer(&mut self, fault: Option<&Fault>, repairs: Vec<Repair>) -> Result<()> {
+        let (work, name) = (self.work, self.scene.name.clone());
+        fault.into_iter().for_each(|fault| self.show(fault));
+        work.ui.paragraph(&format!("Steps for {name}:"));
+        work.ui.steps(repairs.iter().map(Repair::planned));
+        let line = |repair: &Repair| Repaired {
+            action: repair.name(),
+            description: repair.planned(),
+            done: false,
+        };
+        self.record(|node| node.repairs.extend(repairs.iter().map(line)));
+        let question = Question::new("--repair", format!("Repair node/{name}?"), work.drain.yes);
+        let Some(permit) = work.run.begin([question]).await? else {
+            work.ui.status("nothing was changed (dry run)");
+            return Ok(());
+        };
+        for repair in repairs {
+            self.apply(permit, &repair).await?;
+            work.ui.data(&format!("node/{name} {}", repair.result()));
+            self.record(|node| node.repairs[self.done.len()].done = true);
+            self.done.push(repair);
+        }
+        Ok(())
+    }
+
+    async fn apply(&self, permit: Permit<'a>, repair: &Repair) -> Result<()> {
+        let (name, host) = (&self.scene.name, self.work.pinned(&self.scene)?);
+        if !matches!(repair, Repair::Bootstrap(_)) {
+            permit.step().await?;
+            return repair.apply(permit, &host, None).await;
+        }
+        let needs =
+            |error: Error| error.hint("a new certificate needs a kubeconfig with the roles of --rejoin (docs/rbac)");
+        let (work, kubeadm) = (
+            Permitted {
+                work: self.work,
+                permit,
+            },
+            self.work.read_kubeadm().await.map_err(needs)?,
+        );
+        if kubeadm.ca.is_empty() {
+            return Err(Error::failed("the ConfigMap kube-public/cluster-info lacks the CA")
+                .hint("create it with the phase bootstrap-token of kubeadm init"));
+        }
+        let mut bootstrap = Bootstrap::default();
+        bootstrap.ca = STANDARD.encode(kubeadm.ca);
+        bootstrap.server = kubeadm.server;
+        bootstrap.token = work.create_token(name).await.map_err(needs)?;
+        permit.mark_begun();
+        let applied: Result<()> = repair.apply(permit, &host, Some(&bootstrap)).await;
+        applied.and(work.delete_token(name).await)
+    }
+
+    async fn verify(&self, diagnosis: &Diagnosis) -> Result<()> {
+        let (work, name) = (self.work, &self.scene.name);
+        if let Some(why) = diagnosis.unread {
+            return Err(
+                Error::new(Exit::Incomplete, format!("cannot determine whether node/{name} works")).caused_by(why),
+            );
+        }
+        if work.run.begin(None).await?.is_none() {
+            work.ui.paragraph(&format!(
+                "node/{name} is Ready, and shows no fault; a dry run tests no new pod"
+            ));
+            return Ok(());
+        }
+        let pods = NodePods::new(work.connection, &work.options.kube, &work.options.via);
+        if let Err(why) = pods.check_possible(name).await {
+            work.warn(format!("no new pod tests node/{name}: {why}"));
+        } else {
+            let started = pods.start(name, Role::Network, STARTING, STARTING * 2).await;
+            pods.delete_all(&work.ui).await;
+            if let Err(error) = started {
+                let fault: Option<Fault> = self.diagnose(Some(error.to_string())).await?.fault;
+                return Err(fault.map_or(error, |fault| self.left(&fault, &fault.hint)));
+            }
+            work.ui.status(&format!("node/{name} has started a new pod"));
+        }
+        if self.scene.node.as_ref().is_some_and(|node| node.is_cordoned) {
+            work.ui.note(&format!("node/{name} stays cordoned, as it was before"));
+        }
+        self.record(|node| node.works = true);
+        work.ui.data(&format!("node/{name} ready"));
+        Ok(())
+    }
+}
+
+fn recover(work: &Work<'_>, scene: &Scene) -> String {
+    work.case(scene, &[]).command("kubectl etcd-status", &["recover"])
+}

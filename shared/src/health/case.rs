@@ -1,0 +1,74 @@
+//! A broken link, and all that can explain it.
+
+use std::cell::OnceCell;
+
+use super::{
+    Reading,
+    chain::{State, Symptom},
+    leads::{self, Difference},
+    logs,
+    parts::Part,
+    settings::Setting,
+};
+
+pub(super) struct Case<'a> {
+    pub own: &'a Reading,
+    pub others: &'a [Reading],
+    pub symptom: &'a Symptom,
+    /// That of the symptom.
+    pub part: Part,
+    pub settings: Vec<Setting>,
+    errors: OnceCell<Vec<String>>,
+    differences: OnceCell<Vec<Difference>>,
+}
+
+impl<'a> Case<'a> {
+    pub fn new(own: &'a Reading, others: &'a [Reading], symptom: &'a Symptom) -> Self {
+        Self {
+            own,
+            others,
+            symptom,
+            part: symptom.part,
+            settings: own.settings(symptom.part),
+            errors: OnceCell::new(),
+            differences: OnceCell::new(),
+        }
+    }
+
+    /// The latest first. The log of a unit that a person has stopped explains nothing.
+    pub fn errors(&self) -> &[String] {
+        self.errors.get_or_init(|| {
+            let logged: Vec<String> = match self.symptom.state {
+                State::Stopped | State::CutOff | State::Rejected => Vec::new(),
+                _ => logs::errors(self.own, self.part),
+            };
+            self.symptom
+                .said
+                .clone()
+                .into_iter()
+                .chain(logged.into_iter().rev().take(8))
+                .collect()
+        })
+    }
+
+    /// The likeliest first.
+    pub fn differences(&self) -> &[Difference] {
+        self.differences.get_or_init(|| leads::differences(self))
+    }
+
+    /// The first other node on which this part runs.
+    pub fn peer(&self) -> Option<&'a Reading> {
+        self.others.iter().find(|other| other.process(self.part).is_some())
+    }
+
+    pub fn with_value(&self, key: &str, value: &str) -> Option<&Setting> {
+        self.settings
+            .iter()
+            .rfind(|setting| setting.key == key && setting.value == value)
+    }
+
+    /// Whether it has no process that has come up.
+    pub fn is_down(&self) -> bool {
+        matches!(self.symptom.state, State::Stopped | State::Down | State::Starting)
+    }
+}

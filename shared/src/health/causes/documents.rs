@@ -1,0 +1,163 @@
+//! Manifests, configurations and kubeconfigs that are missing or invalid, or that refer to a name which they lack.
+
+use serde_json::Value;
+
+use super::{Cause, names::restore};
+use crate::health::{
+    case::Case,
+    chain::{State, Symptom},
+    parts::{KUBELET, MANIFESTS},
+    settings::{Setting, is_slip},
+    steps::{correct, editor, replace, sed},
+};
+
+pub fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
+    (case.part.is_pod() && case.is_down() && case.own.has(&case.part.manifest())).then_some(())?;
+    let file: String = case.own.configuration(KUBELET)?;
+    case.own.file(&file).filter(|text| !text.is_empty())?;
+    let symptom = Symptom::new(case.symptom.link, KUBELET, State::Unfit, "");
+    let kubelet = Case::new(case.own, case.others, &symptom);
+    let cause = |hint: String| {
+        Cause::new(
+            "manifest-folder",
+            format!("the kubelet does not read {MANIFESTS}"),
+            hint,
+        )
+    };
+    if let Some(setting) = case.own.kubelet_setting("--pod-manifest-path", "staticPodPath") {
+        let is_used: bool = case
+            .own
+            .entry(&format!("{}/{}.yaml", setting.value, case.part.name()))?
+            .defect()
+            .is_none();
+        return (!is_used).then(|| cause(replace(&kubelet, &setting, &setting.value, MANIFESTS)).at(&setting));
+    }
+    Some(
+        match kubelet
+            .settings
+            .iter()
+            .find(|setting| is_slip(&setting.key, "staticPodPath"))
+        {
+            Some(setting) => cause(replace(&kubelet, setting, &setting.key, "staticPodPath")).at(setting),
+            None => cause(sed(&kubelet, &file, &format!("/^kind:/a staticPodPath: {MANIFESTS}")))
+                .showing(&format!("{file} lacks staticPodPath"))
+                .about(&file),
+        },
+    )
+}
+
+pub fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
+    let file: String = (case.part.is_pod() && case.is_down()).then(|| case.part.manifest())?;
+    let text: String = format!("{file} {}", case.own.entry(&file)?.defect()?);
+    Some(
+        Cause::new("missing-manifest", text, restore(case, &file))
+            .about(&file)
+            .until_join(),
+    )
+}
+
+pub fn syntax(case: &Case<'_>) -> Option<Cause> {
+    let own = case.own;
+    let manifest: Option<String> = case.part.is_pod().then(|| case.part.manifest());
+    let configuration: Option<String> = own
+        .configuration(case.part)
+        .filter(|file| file.ends_with(".yaml") || file.ends_with(".json"));
+    let mut files = manifest
+        .into_iter()
+        .chain(configuration)
+        .filter(|_| case.is_down())
+        .chain(own.kubeconfig(case.part));
+    files.find_map(|file| {
+        let content: &str = own.file(&file).filter(|text| !text.trim().is_empty())?;
+        let (format, line): (&str, usize) = match file.ends_with(".json") {
+            // A hidden value has lost its quotes.
+            true => (
+                "JSON",
+                serde_json::from_str::<Value>(&content.replace("HIDDEN", "0"))
+                    .err()?
+                    .line(),
+            ),
+            false => ("YAML", invalid_yaml(content)?),
+        };
+        let shown: &str = content.lines().nth(line.saturating_sub(1)).unwrap_or_default();
+        let cause = Cause::new(
+            "syntax",
+            format!("{file} is not valid {format}"),
+            format!("to edit it, {}", editor(case, &file, line)),
+        );
+        Some(
+            cause
+                .showing(&format!("at or before line {line}: {:.120}", shown.trim()))
+                .about(&file),
+        )
+    })
+}
+
+/// The line of the error. Kubernetes accepts a key that appears twice.
+fn invalid_yaml(content: &str) -> Option<usize> {
+    let error = serde_yaml::from_str::<Value>(content).err()?;
+    let is_accepted: bool = ["duplicate", "multiple"]
+        .iter()
+        .any(|word| error.to_string().contains(word));
+    usize::try_from(error.location().filter(|_| !is_accepted)?.line()).ok()
+}
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+pub fn references(case: &Case<'_>) -> Option<Cause> {
+    let pod: Value = if case.part.is_pod() {
+        case.own.document(&case.part.manifest())
+    } else {
+        Value::Null
+    };
+    let config: Value = case
+        .own
+        .kubeconfig(case.part)
+        .map(|file| case.own.document(&file))
+        .unwrap_or_default();
+    let context: &Value = items(&config["contexts"])
+        .find(|one| one["name"] == config["current-context"])
+        .unwrap_or(&Value::Null);
+    let of_kubeconfig = [
+        (
+            "context",
+            "current-context",
+            &config["current-context"],
+            &config["contexts"],
+        ),
+        (
+            "cluster",
+            "cluster",
+            &context["context"]["cluster"],
+            &config["clusters"],
+        ),
+        ("user", "user", &context["context"]["user"], &config["users"]),
+    ];
+    let mounts = items(&pod["spec"]["containers"][0]["volumeMounts"])
+        .map(|mount| ("volume", "name", &mount["name"], &pod["spec"]["volumes"]));
+    mounts.chain(of_kubeconfig).find_map(|(kind, key, name, list)| {
+        let name: &str = name.as_str()?;
+        let known: Vec<&str> = items(list).filter_map(|entry| entry["name"].as_str()).collect();
+        let setting: &Setting = case.with_value(key, name).filter(|_| !known.contains(&name))?;
+        let similar: Option<&&str> = known.iter().find(|other| is_slip(name, other));
+        let text: String = format!("its file has no {kind} with the name {name}");
+        Some(match similar {
+            Some(other) => Cause::new(
+                "unknown-name",
+                format!("{text}, only {other}"),
+                replace(case, setting, name, other),
+            )
+            .at(setting),
+            None => {
+                let slip = case
+                    .differences()
+                    .iter()
+                    .find(|one| one.is_slip() && one.file == setting.file);
+                let setting: &Setting = slip.and_then(|slip| slip.own.as_ref()).unwrap_or(setting);
+                Cause::new("unknown-name", text, correct(case, setting)).at(setting)
+            }
+        })
+    })
+}

@@ -1,0 +1,205 @@
+//! What the errors of the last start say. They explain, and never choose a repair.
+
+use regex_lite::{Captures, Regex};
+use serde::Deserialize;
+
+use super::Cause;
+use crate::health::{
+    Link,
+    case::Case,
+    chain::State,
+    logs,
+    parts::KUBELET,
+    settings::{HIDDEN, Setting, is_slip},
+    steps::{by_reference, correct, on_node, plugin, remove, replace, then_restart},
+};
+
+/// Parts of errors that name a server only because it is down.
+const EFFECTS: [&str; 6] = [
+    "dial ",
+    "connection refused",
+    "deadline exceeded",
+    "imeout",
+    "forbidden",
+    "leaderelection",
+];
+
+/// An entry of `messages.yaml`, which describes the fields.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Message {
+    pub id: String,
+    pub pattern: String,
+    meaning: String,
+    key: Option<String>,
+    step: Step,
+    #[serde(default)]
+    ends_with_join: bool,
+    #[cfg_attr(not(test), expect(dead_code, reason = "a test matches it"))]
+    pub example: String,
+    #[cfg_attr(not(test), expect(dead_code, reason = "it is for readers of the file"))]
+    pub source: String,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Step {
+    Remove,
+    Correct,
+    Default,
+    Set(String),
+    Run(String),
+    Look(String),
+    Evacuate(String),
+    Doctor,
+}
+
+pub fn all() -> Vec<Message> {
+    serde_yaml::from_str(include_str!("messages.yaml")).unwrap_or_default()
+}
+
+pub fn known(case: &Case<'_>) -> Option<Cause> {
+    // One that runs also logs what tenants send. One that has exited can have survived its earlier errors.
+    match case.symptom.state == State::Down || case.symptom.link == Link::PodNetwork {
+        true => explain(case, case.errors().get(..3).unwrap_or(case.errors())),
+        false => explain(case, case.symptom.said.as_slice()),
+    }
+}
+
+/// A kubelet that is stopped has no log that counts, but its program still checks flags.
+pub fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
+    (case.part == KUBELET && case.is_down()).then_some(())?;
+    let program: Setting = case
+        .own
+        .setting(KUBELET, "ExecStart")
+        .filter(|start| start.value.ends_with("/kubelet"))?;
+    let line: &str = case.own.file(&program.file)?.lines().nth(program.line - 1)?;
+    // Only the last value of each variable in that line is certainly in use.
+    let variables = line.split_whitespace().filter_map(|word| word.strip_prefix('$'));
+    let used: Vec<&Setting> = variables
+        .filter_map(|name| case.settings.iter().rfind(|one| one.text.contains(&format!("{name}="))))
+        .chain([&program])
+        .collect();
+    let is_used =
+        |flag: &&Setting| flag.is_flag() && used.iter().any(|one| one.file == flag.file && one.line == flag.line);
+    let flags = case
+        .settings
+        .iter()
+        .filter(is_used)
+        .filter(|flag| !flag.text.contains(['$', '%', '"', '\'']) && !flag.text.contains(HIDDEN));
+    let flags: Vec<&str> = flags
+        .filter(|flag| flag.key != "--version")
+        .map(|flag| flag.text.as_str())
+        .collect();
+    let said: &str = case
+        .own
+        .ask("flags", &format!("{} {}", program.value, flags.join(" ")))?;
+    explain(case, &Vec::from_iter(said.lines().filter_map(logs::error).take(1)))
+}
+
+fn explain(case: &Case<'_>, errors: &[String]) -> Option<Cause> {
+    errors.first()?;
+    all().iter().find_map(|message| {
+        let pattern: Regex = Regex::new(&message.pattern).ok()?;
+        errors
+            .iter()
+            .find_map(|line| Some(message.cause(case, &pattern.captures(line)?)?.showing(line)))
+    })
+}
+
+impl Message {
+    fn cause(&self, case: &Case<'_>, found: &Captures<'_>) -> Option<Cause> {
+        let group = |name: &str| found.name(name).map(|group| group.as_str());
+        let key: Option<&str> = self.key.as_deref().or(group("key"));
+        let has_key = |setting: &Setting| {
+            key.is_some_and(|key| setting.key.trim_start_matches('-') == key.trim_start_matches('-'))
+        };
+        let has_value = |setting: &Setting| group("value").is_some_and(|value| setting.text.contains(value));
+        let setting: Option<&Setting> = case
+            .settings
+            .iter()
+            .rfind(|setting| has_key(setting) || has_value(setting));
+        let node: &str = &case.own.node;
+        let hint: String = match &self.step {
+            Step::Remove => removal(case, setting?),
+            Step::Correct => correct(case, setting?),
+            Step::Default => match by_reference(case, setting?) {
+                Some(hint) => hint,
+                None => format!("to use the default instead, {}", remove(case, setting?)),
+            },
+            Step::Set(value) => replace(case, setting?, &setting?.value, value),
+            Step::Run(line) => then_restart(case, line),
+            Step::Look(line) => on_node(node, line),
+            Step::Evacuate(flag) => format!("run {}", plugin("kubectl evacuate", &[&format!("node/{node}"), flag])),
+            Step::Doctor => format!("run {}", plugin("kubectl cni-purge doctor", &[])),
+        };
+        let mut cause: Cause = setting
+            .into_iter()
+            .fold(Cause::new(&self.id, &self.meaning, hint), Cause::at);
+        cause.ends_with_join |= self.ends_with_join;
+        Some(cause)
+    }
+}
+
+/// A misspelt setting is corrected instead. A node with an older package can still have a removed one.
+fn removal(case: &Case<'_>, setting: &Setting) -> String {
+    let mut differences = case
+        .differences()
+        .iter()
+        .filter(|one| one.own.as_ref() == Some(setting));
+    let is_misspelt: bool = differences.any(|one| {
+        one.usual
+            .as_ref()
+            .is_some_and(|usual| is_slip(&usual.key, &setting.key))
+    });
+    by_reference(case, setting)
+        .filter(|_| is_misspelt)
+        .unwrap_or_else(|| format!("to remove it, {}", remove(case, setting)))
+}
+
+/// Whether a text has these characters as a whole word.
+fn has_word(text: &str, word: &str) -> bool {
+    let is_inner = |c: char| c.is_alphanumeric() || "-_/".contains(c);
+    text.match_indices(word)
+        .any(|(at, _)| !text[..at].ends_with(is_inner) && !text[at + word.len()..].starts_with(is_inner))
+}
+
+/// The error of a program that has exited names one of its settings. This needs no knowledge of the error.
+pub fn named_setting(case: &Case<'_>) -> Option<Cause> {
+    matches!(case.symptom.state, State::Down | State::Rejected).then_some(())?;
+    let mut lines = case
+        .errors()
+        .iter()
+        .take(2)
+        .filter(|line| !EFFECTS.iter().any(|effect| line.contains(effect)));
+    lines.find_map(|line| {
+        let names = |word: &str| word.len() > 2 && has_word(line, word);
+        // Common words, such as `name` or `true`, count only in a setting that differs from a working one.
+        let differing = case.differences().iter().find_map(|one| {
+            let own: &Setting = one.own.as_ref()?;
+            let is_new = |word: &&str| one.usual.as_ref().is_none_or(|usual| !has_word(&usual.text, word));
+            let mut words = own.value.split([',', '=']).chain([own.key.as_str()]).filter(is_new);
+            words
+                .any(|word| names(word) && !["true", "false", "name", "path"].contains(&word))
+                .then_some(own)
+        });
+        let is_distinct = |key: &str| {
+            key.starts_with("--") || (key.len() > 6 && key.chars().skip(1).any(|c| c.is_uppercase() || c == '_'))
+        };
+        let by_key = || {
+            case.settings
+                .iter()
+                .rfind(|one| is_distinct(&one.key) && names(&one.key))
+        };
+        let setting: &Setting = differing.or_else(by_key)?;
+        Some(
+            Cause::new(
+                "rejected-setting",
+                "of an error that names this setting",
+                correct(case, setting),
+            )
+            .at(setting)
+            .showing(line),
+        )
+    })
+}

@@ -1,0 +1,149 @@
+# Errors of the kubelet, the runtimes and static pods. The first entry that matches an error of the last start is its cause.
+#
+# pattern         A regular expression; the line has no backslashes. Its group `key` or `value` finds the setting.
+# key             The setting, if the error does not name it.
+# meaning         It follows "because".
+# step            For that setting: remove; correct (as a working node has it, else in an editor); default (the same, else
+#                 remove); or {set: VALUE}.
+#                 Without a setting: {run: COMMAND} before a restart, {look: COMMAND}, {evacuate: FLAG}, or doctor.
+# ends_with_join  Whether a reset and a join remove the cause.
+# example         A line that a test matches.
+
+- id: unknown-flag
+  pattern: '(?:unknown flag|flag provided but not defined): (?<key>[\w.-]+)'
+  meaning: its version does not know a flag
+  step: remove
+  example: 'failed to parse kubelet flag: unknown flag: --network-plugin'
+  source: https://kubernetes.io/blog/2022/02/17/dockershim-faq/
+
+- id: unknown-feature-gate
+  pattern: '(?:unrecognized feature gate:|cannot set feature gate) (?<value>\w+)'
+  meaning: its version has removed or locked a feature gate
+  step: correct
+  example: 'failed to set feature gates from initial flags-based config: unrecognized feature gate: IPv6DualStack'
+  source: https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/
+
+- id: invalid-flag
+  pattern: 'invalid (?:argument|(?:boolean )?value) ".*" for (?:flag )?"?(?:-\w, )?(?<key>-[\w.-]+)'
+  meaning: a flag has an invalid value
+  step: default
+  example: 'invalid argument "many" for "--max-pods" flag: strconv.ParseInt: parsing "many": invalid syntax'
+  source: https://kubernetes.io/docs/reference/command-line-tools-reference/kubelet/
+
+- id: invalid-type
+  pattern: 'cannot unmarshal .* field KubeletConfiguration\.(?<key>\w+) of type (?:int|bool|string|\[)'
+  meaning: a setting has a value of the wrong type
+  step: default
+  example: 'json: cannot unmarshal string into Go struct field KubeletConfiguration.maxPods of type int32'
+  source: https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
+
+- id: unknown-option
+  pattern: 'match any configuration option: (?<key>[\w.-]+)'
+  meaning: its version does not know an option
+  step: remove
+  example: "the following directives don't match any configuration option: registry-mirror"
+  source: https://docs.docker.com/engine/daemon/troubleshoot/
+
+- id: cgroup-driver
+  pattern: 'kubelet cgroup driver: "cgroupfs" is different from docker|expected cgroupsPath to be of format'
+  meaning: the cgroup driver of the kubelet is cgroupfs, and that of its runtime is systemd
+  step:
+    look: >-
+      f=/var/lib/kubelet/config.yaml; cp -p $f /root/config.yaml.$(date +%s) &&
+      sed -i "/^cgroupDriver:/d; /^kind:/a cgroupDriver: systemd" $f && systemctl restart kubelet
+  example: 'runc create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups'
+  source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/configure-cgroup-driver/
+
+- id: cgroup-v1
+  pattern: 'configured to not run on a host using cgroup v1'
+  meaning: its version refuses a host with cgroup v1
+  step:
+    run: >-
+      f=/var/lib/kubelet/config.yaml; cp -p $f /root/config.yaml.$(date +%s) &&
+      sed -i "/^failCgroupV1:/d; /^kind:/a failCgroupV1: false" $f
+  example: 'kubelet is configured to not run on a host using cgroup v1'
+  source: https://kubernetes.io/docs/concepts/architecture/cgroups/
+
+- id: cri-unavailable
+  pattern: 'unknown service runtime\.v1'
+  meaning: the CRI plugin of containerd has not loaded, or is too old for this kubelet
+  step: {look: 'containerd --version; ctr plugins ls -d | grep -A 8 -w cri'}
+  example: 'rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService'
+  source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/#containerd
+
+- id: cpu-checkpoint
+  pattern: 'delete the CPU manager checkpoint file'
+  meaning: the saved state of its CPU manager does not fit its policy or its CPUs
+  step: {run: 'mv /var/lib/kubelet/cpu_manager_state /root/cpu_manager_state.$(date +%s)'}
+  ends_with_join: true
+  example: 'please drain this node and delete the CPU manager checkpoint file "/var/lib/kubelet/cpu_manager_state"'
+  source: https://kubernetes.io/docs/tasks/administer-cluster/cpu-management-policies/
+
+- id: memory-checkpoint
+  pattern: 'delete the memory manager checkpoint file'
+  meaning: the saved state of its memory manager does not fit its policy or its memory
+  step: {run: 'mv /var/lib/kubelet/memory_manager_state /root/memory_manager_state.$(date +%s)'}
+  ends_with_join: true
+  example: 'please drain this node and delete the memory manager checkpoint file "/var/lib/kubelet/memory_manager_state"'
+  source: https://kubernetes.io/docs/tasks/administer-cluster/memory-manager/
+
+- id: inotify
+  pattern: 'inotify_init: too many open files|inotify_add_watch .*no space left'
+  meaning: the node has reached a limit of inotify
+  step: {run: 'sysctl -w fs.inotify.max_user_instances=8192 fs.inotify.max_user_watches=1048576'}
+  example: '"Failed to start cAdvisor" err="inotify_init: too many open files"'
+  source: https://man7.org/linux/man-pages/man7/inotify.7.html
+
+- id: kernel-defaults
+  pattern: 'invalid kernel flag'
+  key: protectKernelDefaults
+  meaning: a setting of the kernel differs, and the kubelet may not change it
+  step: {set: 'false'}
+  example: '"Failed to start ContainerManager" err="invalid kernel flag: vm/overcommit_memory, expected value: 1, actual value: 0"'
+  source: https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
+
+- id: pause-image
+  pattern: 'failed to get sandbox image "(?<value>[^"]+)'
+  meaning: the runtime lacks its pause image, and cannot pull it
+  step: {look: 'crictl images | grep pause; containerd config dump | grep -E "sandbox(_image)? ="'}
+  example: 'failed to get sandbox image "example.com/pause:3.6": failed to pull image'
+  source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/#override-pause-image-containerd
+
+- id: missing-image
+  pattern: 'ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull'
+  key: image
+  meaning: the node lacks its image, and cannot pull it
+  step: correct
+  example: 'failed to "StartContainer" for "kube-scheduler" with ImagePullBackOff'
+  source: https://kubernetes.io/docs/concepts/containers/images/#imagepullbackoff
+
+- id: missing-program
+  pattern: 'exec: "(?<value>[^"]+)": (?:executable file not found|stat )'
+  meaning: its program does not exist
+  step: correct
+  example: 'exec: "kube-schedulr": executable file not found in $PATH'
+  source: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
+
+- id: other-ca
+  pattern: 'Unable to connect to the server: .*certificate signed by unknown authority'
+  meaning: its kubeconfig has another CA than the API server
+  step: {evacuate: --rejoin}
+  ends_with_join: true
+  example: 'Unable to connect to the server: x509: certificate signed by unknown authority'
+  source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/
+
+- id: pleg
+  pattern: 'PLEG is not healthy: pleg was last seen'
+  meaning: its runtime does not list the containers in time, often because one of them or a mount hangs
+  step: {look: 'ps -eo stat,pid,etime,args | grep -E "^[DT]|runc"'}
+  ends_with_join: true
+  example: 'PLEG is not healthy: pleg was last seen active 3m5s ago; threshold is 3m0s'
+  source: https://github.com/kubernetes/kubernetes/issues/45419
+
+- id: pod-network
+  pattern: 'failed to set ?up (?:network for sandbox|sandbox container)'
+  meaning: its CNI fails
+  step: doctor
+  ends_with_join: true
+  example: 'failed to setup network for sandbox "0a": plugin type="flannel" failed (add)'
+  source: https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/

@@ -1,0 +1,130 @@
+//! Why a link is broken. A state of the node is a function in [`RULES`], and a message is an entry in `messages.yaml`.
+
+mod credentials;
+mod documents;
+pub mod host;
+pub mod messages;
+pub mod names;
+pub mod network;
+mod units;
+
+use super::{Link, Repair, case::Case, settings::Setting};
+
+/// Characters of a line of a log.
+const LINE: usize = 220;
+
+type Rule = fn(&Case<'_>) -> Option<Cause>;
+
+/// The first one that applies is the cause. What would make a start fail comes before the start itself.
+const RULES: &[Rule] = &[
+    units::frozen,
+    host::disk,
+    host::memory,
+    host::clock,
+    units::not_installed,
+    units::without_drop_in,
+    documents::manifest_folder,
+    documents::missing_manifest,
+    documents::syntax,
+    messages::rejected_flag,
+    units::disabled_cri,
+    names::socket,
+    documents::references,
+    units::not_joined,
+    units::cgroup_driver,
+    network::taken_port,
+    host::swap,
+    names::volumes,
+    names::files,
+    names::addresses,
+    host::name,
+    credentials::expired,
+    units::stopped,
+    network::firewall,
+    network::route,
+    network::wrong_server,
+    network::silent_etcd,
+    network::proxy,
+    messages::known,
+    messages::named_setting,
+    units::lost_flags,
+    units::cgroups_of_containerd,
+];
+
+#[derive(Debug, Clone, Default)]
+pub struct Cause {
+    pub id: String,
+    /// It follows "because". Empty if the symptom says it all.
+    pub text: String,
+    pub hint: String,
+    /// If it is earlier than that of the symptom.
+    pub link: Option<Link>,
+    pub file: Option<String>,
+    pub evidence: Vec<String>,
+    pub repair: Option<Repair>,
+    pub ends_with_join: bool,
+}
+
+impl Cause {
+    fn new(id: &str, text: impl Into<String>, hint: String) -> Self {
+        Self {
+            id: id.to_owned(),
+            text: text.into(),
+            hint,
+            ..Self::default()
+        }
+    }
+
+    fn at(mut self, setting: &Setting) -> Self {
+        self.evidence.push(setting.to_string());
+        self.about(&setting.file)
+    }
+
+    /// A join writes the kubeconfigs and certificates again. `--rejoin` carries all other settings over.
+    fn about(self, file: &str) -> Self {
+        let is_kubeconfig: bool = file.starts_with("/etc/kubernetes/") && file.ends_with(".conf");
+        Self {
+            file: Some(file.to_owned()),
+            ends_with_join: is_kubeconfig
+                || file.starts_with("/etc/kubernetes/pki/")
+                || file.starts_with("/var/lib/kubelet/pki/"),
+            ..self
+        }
+    }
+
+    fn showing(mut self, line: &str) -> Self {
+        self.evidence.push(shortened(line));
+        self
+    }
+
+    fn repaired_by(self, repair: Option<Repair>) -> Self {
+        Self { repair, ..self }
+    }
+
+    fn of_host(self) -> Self {
+        Self {
+            link: Some(Link::Host),
+            ..self
+        }
+    }
+
+    fn until_join(self) -> Self {
+        Self {
+            ends_with_join: true,
+            ..self
+        }
+    }
+}
+
+pub fn first(case: &Case<'_>) -> Option<Cause> {
+    RULES.iter().find_map(|rule| rule(case))
+}
+
+/// An error of Go ends with its cause, so the middle is left out.
+pub fn shortened(line: &str) -> String {
+    let line: &str = line.split(" pod=\"").next().unwrap_or_default();
+    match line.chars().count().checked_sub(LINE) {
+        None | Some(0..=5) => line.to_owned(),
+        Some(excess) => format!("{line:.50} ... {}", String::from_iter(line.chars().skip(50 + excess))),
+    }
+}

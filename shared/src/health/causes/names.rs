@@ -1,0 +1,323 @@
+//! What a setting names must exist: programs, files, mounts, sockets and addresses.
+
+use std::net::IpAddr;
+
+use serde_json::Value;
+
+use super::{Cause, credentials};
+use crate::{
+    health::{
+        Link, Reading, Repair,
+        case::Case,
+        chain::{State, Symptom},
+        leads::stored_configuration,
+        parts::{CA, CONFIG, KUBECONFIG, KUBELET, MANIFESTS, Part},
+        reading::Entry,
+        settings::{Setting, is_slip},
+        steps::{by_reference, correct, editor, on_node, plugin, replace, similar_path, then_restart},
+        system::authority,
+    },
+    ui::{command, quoted},
+};
+
+/// The ends of keys, in lower case, that name what a program reads. Other paths are created on demand.
+const READ: [&str; 9] = [
+    "file",
+    "config",
+    "conf",
+    "key",
+    "cert",
+    "certificate",
+    "authority",
+    "execstart",
+    "binaryname",
+];
+/// Parts of such keys whose files need not exist.
+const OPTIONAL: [&str; 5] = ["bootstrap", "log", "lock", "pid", "resolv"];
+const NEVER_EMPTY: [&str; 5] = [".crt", ".key", ".pem", ".pub", ".yaml"];
+/// Parts of keys with an address of the node itself.
+const OWN_ADDRESS: [&str; 4] = ["node-ip", "bind-address", "listen-", "BindAddress"];
+
+/// A file that a part reads.
+pub struct Input {
+    pub setting: Setting,
+    /// On the node.
+    pub path: String,
+}
+
+fn names_input(setting: &Setting) -> bool {
+    let key: String = setting.key.to_ascii_lowercase();
+    READ.iter().any(|end| key.ends_with(end)) && !OPTIONAL.iter().any(|part| key.contains(part))
+}
+
+pub fn inputs(own: &Reading, part: Part) -> Vec<Input> {
+    let all: Vec<Setting> = own.settings(part);
+    let is_overridden =
+        |at: usize| all[at].key != "EnvironmentFile" && all[at + 1..].iter().any(|later| later.key == all[at].key);
+    let named = all
+        .iter()
+        .enumerate()
+        .filter(|(at, setting)| names_input(setting) && !is_overridden(*at));
+    let each = named.filter_map(|(_, setting)| {
+        Some(Input {
+            path: own.on_host(part, setting.path()?)?,
+            setting: setting.clone(),
+        })
+    });
+    each.collect()
+}
+
+/// A repair would be in vain while another file needs the user, so that one comes first.
+pub fn files(case: &Case<'_>) -> Option<Cause> {
+    // A runtime starts without the files of its registries and handlers.
+    let is_runtime_down: bool = case.symptom.link == Link::Runtime && case.is_down();
+    let lenient: Option<String> = case.own.configuration(case.part).filter(|_| is_runtime_down);
+    let needed = inputs(case.own, case.part)
+        .into_iter()
+        .filter(|input| lenient.as_ref() != Some(&input.setting.file));
+    let all = needed.filter_map(|input| missing(case, &input.setting, &input.path));
+    all.min_by_key(|cause| cause.repair.as_ref().map(|repair| *repair != Repair::RestoreCa))
+}
+
+fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
+    let is_program: bool = setting.key == "ExecStart";
+    let defect: &str = match case.own.entry(path)? {
+        Entry::File if is_program => {
+            let hint: String = then_restart(case, &command("chmod +x", [path]));
+            return Some(Cause::new("missing-file", format!("{path} is not executable"), hint).at(setting));
+        }
+        Entry::Empty
+            if !is_program
+                && !setting.key.ends_with("kubeconfig")
+                && !NEVER_EMPTY.iter().any(|end| path.ends_with(end)) =>
+        {
+            return None;
+        }
+        entry => entry.defect()?,
+    };
+    let cause = |hint: String| Cause::new("missing-file", format!("{path} {defect}"), hint).at(setting);
+    if let Some((hint, repair)) = credentials::renewal(case, path) {
+        return (!credentials::is_requested(case)).then(|| cause(hint).about(path).repaired_by(repair));
+    }
+    if [CONFIG, CA].contains(&path) {
+        return Some(cause(restore(case, path)).about(path).until_join());
+    }
+    Some(match other_path(case, setting, path) {
+        Some(hint) => cause(hint),
+        None => cause(restore(case, path)).about(path),
+    })
+}
+
+/// The edit, if the setting is more likely wrong than the file.
+fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
+    let installed = || {
+        let found: &str = case.own.ask(
+            "program",
+            path.rsplit('/').next().filter(|_| setting.key == "ExecStart")?,
+        )?;
+        (found.starts_with('/') && found != path).then(|| found.to_owned())
+    };
+    // `ca.key` is no substitute for `sa.key`.
+    let is_free = |other: &String| other.len() != path.len() || !other.contains("/pki/");
+    let similar: Option<String> = installed().or_else(|| similar_path(case, path).filter(is_free));
+    let has_reference: bool = case
+        .differences()
+        .iter()
+        .any(|one| one.own.as_ref() == Some(setting) && one.usual.is_some());
+    match similar.filter(|_| setting.value.contains(path)) {
+        _ if has_reference => by_reference(case, setting),
+        Some(other) => Some(format!(
+            "{other} exists; to use it, {}",
+            replace(case, setting, path, &other)
+        )),
+        None => None,
+    }
+}
+
+/// How a missing file returns.
+pub fn restore(case: &Case<'_>, path: &str) -> String {
+    let own: &Reading = case.own;
+    let (folder, name) = path.rsplit_once('/').unwrap_or_default();
+    let places = [folder, "/etc/kubernetes", "/root"].into_iter();
+    let copies = places.flat_map(|place| {
+        own.folder(place)
+            .filter(|other| other.starts_with(name))
+            .map(move |other| format!("{place}/{other}"))
+    });
+    // The copies of the hints have the content from before a correction.
+    let is_ours = |copy: &str| copy.starts_with("/root/") && copy.rsplit('.').next().is_some_and(|end| end.len() == 10);
+    let usable = copies.filter(|copy| !is_ours(copy) && matches!(own.entry(copy), Some(Entry::File | Entry::Program)));
+    if let Some(copy) = usable.max_by_key(|copy| own.changed(copy)) {
+        return format!(
+            "if {copy} is its copy, {}",
+            then_restart(case, &command("cp -p", [copy.as_str(), path]))
+        );
+    }
+    if path == CONFIG
+        && let Some((map, _)) = stored_configuration(own)
+    {
+        let line: String = format!(
+            "kubectl --kubeconfig={KUBECONFIG} -n kube-system get configmap/{} -o jsonpath={{.data.kubelet}} >{CONFIG}",
+            quoted(&map)
+        );
+        return format!(
+            "to write it from the settings of the cluster, {}",
+            then_restart(case, &line)
+        );
+    }
+    if folder == MANIFESTS {
+        let phase: String = case
+            .part
+            .name()
+            .strip_prefix("kube-")
+            .map_or("etcd local".to_owned(), |name| format!("control-plane {name}"));
+        let recover: String = plugin("kubectl etcd-status", &["recover"]);
+        return format!(
+            "{recover} returns a moved manifest; 'kubeadm init phase {phase} --config=FILE' writes a new one from the configuration of your cluster"
+        );
+    }
+    match case.others.iter().find(|other| other.has(path)) {
+        Some(other) => format!(
+            "restore {path} from a backup or its package; node {} has such a file",
+            other.node
+        ),
+        None => format!("restore {path} from a backup or its package"),
+    }
+}
+
+/// A flag of a static pod names a path in its container.
+pub fn volumes(case: &Case<'_>) -> Option<Cause> {
+    (case.part.is_pod() && case.is_down()).then_some(())?;
+    let own: &Reading = case.own;
+    let pod: Value = own.document(&case.part.manifest());
+    let needed: Vec<Input> = inputs(own, case.part);
+    let of_volume = pod["spec"]["volumes"].as_array()?.iter().find_map(|volume| {
+        let path: &str = volume["hostPath"]["path"].as_str()?;
+        let setting: &Setting = case.with_value("path", path)?;
+        // The kubelet creates a misspelt path of the other types, and leaves it empty.
+        let is_required: bool = ["File", "Directory", "Socket"]
+            .iter()
+            .any(|kind| volume["hostPath"]["type"] == *kind);
+        let is_missing: bool = is_required && own.entry(path)? == Entry::Missing;
+        let lacks_input: bool = needed.iter().any(|input| {
+            input.path.starts_with(path)
+                && own.entry(&input.path).and_then(Entry::defect).is_some()
+                && own.has(&input.setting.value)
+        });
+        let hint = || other_path(case, setting, path).unwrap_or_else(|| restore(case, path));
+        (is_missing || lacks_input).then(|| {
+            Cause::new(
+                "missing-volume",
+                format!("its volume {path} is missing, or lacks its files"),
+                hint(),
+            )
+            .at(setting)
+        })
+    });
+    of_volume.or_else(|| unmounted(case))
+}
+
+/// The image can have such a file, so an error has to name it.
+fn unmounted(case: &Case<'_>) -> Option<Cause> {
+    case.settings
+        .iter()
+        .filter(|setting| setting.is_flag() && names_input(setting))
+        .find_map(|setting| {
+            let path: &str = setting
+                .path()
+                .filter(|path| case.own.on_host(case.part, path).is_none())?;
+            case.errors().iter().find(|line| line.contains(path))?;
+            if case.own.entry(path)? == Entry::Missing {
+                let hint: String = other_path(case, setting, path).unwrap_or_else(|| correct(case, setting));
+                return Some(Cause::new("missing-file", format!("{path} does not exist"), hint).at(setting));
+            }
+            let text: String = format!("no volume of its pod has {path}");
+            let slip = case
+                .differences()
+                .iter()
+                .find(|one| one.is_slip())
+                .and_then(|one| one.own.as_ref());
+            Some(match slip {
+                Some(slip) => Cause::new("not-mounted", text, correct(case, slip)).at(slip),
+                None => {
+                    let hint: String = format!(
+                        "add a hostPath volume and a volumeMount for it; {}",
+                        editor(case, &setting.file, setting.line)
+                    );
+                    Cause::new("not-mounted", text, hint).at(setting)
+                }
+            })
+        })
+}
+
+/// The runtime runs, and the socket of the kubelet does not exist.
+pub fn socket(case: &Case<'_>) -> Option<Cause> {
+    let (own, name) = (case.own, case.part.name());
+    (["containerd", "crio", "cri-docker"].contains(&name) && case.symptom.state == State::Silent).then_some(())?;
+    let wanted: &str = own
+        .socket()
+        .filter(|socket| own.entry(socket) == Some(Entry::Missing))?;
+    let plain: &str = wanted.trim_start_matches("/var");
+    let cause = |hint: String| Cause::new("missing-socket", format!("the socket {wanted} does not exist"), hint);
+    let is_usual: bool = [
+        "/run/containerd/containerd.sock",
+        "/run/crio/crio.sock",
+        "/run/cri-dockerd.sock",
+    ]
+    .contains(&plain);
+    if !is_usual {
+        let setting: Setting = own.kubelet_setting("--container-runtime-endpoint", "containerRuntimeEndpoint")?;
+        let symptom = Symptom::new(case.symptom.link, KUBELET, State::Down, "");
+        let kubelet = Case::new(own, case.others, &symptom);
+        return Some(
+            cause(other_path(&kubelet, &setting, wanted).unwrap_or_else(|| correct(&kubelet, &setting))).at(&setting),
+        );
+    }
+    let listens = case
+        .settings
+        .iter()
+        .find(|setting| ["address", "listen"].contains(&setting.key.as_str()) && setting.path().is_some());
+    Some(
+        match listens.filter(|setting| setting.value.trim_start_matches("/var") != plain) {
+            Some(setting) => cause(replace(case, setting, &setting.value, plain)).at(setting),
+            None => cause(on_node(&own.node, &format!("systemctl restart {name}")))
+                .repaired_by(Some(Repair::Restart(name.to_owned()))),
+        },
+    )
+}
+
+pub fn addresses(case: &Case<'_>) -> Option<Cause> {
+    (!case.own.addresses().is_empty()).then_some(())?;
+    // A kubelet starts with a foreign address, and only fails to report it.
+    let matters = |setting: &Setting| {
+        case.part.is_pod() || (setting.key == "--node-ip" && case.symptom.state == State::NotReporting)
+    };
+    let is_own = |setting: &&Setting| {
+        matters(setting) && (setting.key == "host" || OWN_ADDRESS.iter().any(|part| setting.key.contains(part)))
+    };
+    case.settings.iter().filter(is_own).find_map(|setting| {
+        let mut hosts = setting
+            .value
+            .split(',')
+            .map(|one| authority(one).map_or_else(|| one.to_owned(), |(host, _)| host));
+        let lost: String = hosts.find(|host| host.parse::<IpAddr>().is_ok() && !case.own.is_own(host))?;
+        let now: String = case.own.main_address();
+        let has_moved: bool = case.settings.iter().filter(|other| other.value.contains(&lost)).count() > 1;
+        let hint: String = match has_moved {
+            true => format!("give the node {lost} again: its certificates and its etcd member have that address too"),
+            false if is_slip(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
+            false => format!(
+                "give the node that address again; or to use {now}, {}",
+                replace(case, setting, &lost, &now)
+            ),
+        };
+        Some(
+            Cause::new(
+                "foreign-address",
+                format!("the node has the address {now}, not {lost}"),
+                hint,
+            )
+            .at(setting),
+        )
+    })
+}

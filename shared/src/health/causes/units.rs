@@ -1,0 +1,190 @@
+//! The states of units, and what the kubelet and its runtime have to agree on.
+
+use super::{Cause, names::restore};
+use crate::health::{
+    Link, Repair,
+    case::Case,
+    chain::{State, Symptom},
+    parts::{CONFIG, FLAGS, KUBECONFIG, KUBELET, Part},
+    reading::Entry,
+    settings::{Setting, is_slip},
+    steps::{correct, editor, on_node, plugin, replace, sed, then_restart},
+};
+
+pub fn frozen(case: &Case<'_>) -> Option<Cause> {
+    let State::Frozen(process) = case.symptom.state else {
+        return None;
+    };
+    let hint: String = on_node(&case.own.node, &format!("kill -CONT {process}"));
+    let cause = Cause::new("frozen", format!("a signal has stopped its process {process}"), hint);
+    Some(
+        cause
+            .repaired_by(Some(Repair::Resume(case.part.name(), process)))
+            .until_join(),
+    )
+}
+
+pub fn stopped(case: &Case<'_>) -> Option<Cause> {
+    (case.symptom.state == State::Stopped).then_some(())?;
+    let name: &str = case.part.name();
+    let cause = Cause::new(
+        "stopped",
+        "",
+        on_node(&case.own.node, &format!("systemctl start {name}")),
+    );
+    Some(cause.repaired_by(Some(Repair::Start(name.to_owned()))).until_join())
+}
+
+pub fn not_installed(case: &Case<'_>) -> Option<Cause> {
+    let (Part::Unit(name), true) = (case.part, case.is_down()) else {
+        return None;
+    };
+    let unit = case.own.unit(name)?;
+    let file: &str = unit.get("FragmentPath");
+    let install: String = format!("install the package of {name} again on node {}", case.own.node);
+    Some(match unit.get("LoadState") {
+        "loaded" => return None,
+        "not-found" => Cause::new("no-unit", format!("the unit {name}.service does not exist"), install),
+        // systemd takes an empty file as a mask.
+        "masked" if case.own.entry(file)?.defect().is_some() => {
+            Cause::new("no-unit", format!("{file} is empty"), restore(case, file)).about(file)
+        }
+        "masked" => Cause::new(
+            "masked",
+            "its unit is masked",
+            then_restart(case, &format!("systemctl unmask {name}")),
+        ),
+        _ => match case
+            .settings
+            .iter()
+            .find(|setting| is_slip(&setting.key, "ExecStart"))
+            .or_else(|| case.differences().first()?.own.as_ref())
+        {
+            Some(setting) => Cause::new("invalid-unit", "systemd rejects its unit", correct(case, setting)).at(setting),
+            None => Cause::new(
+                "invalid-unit",
+                "systemd rejects its unit",
+                on_node(&case.own.node, &format!("systemd-analyze verify {name}.service")),
+            ),
+        },
+    })
+}
+
+/// Such a kubelet runs alone, without an API server.
+pub fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
+    let files: Vec<String> = case.own.start_files(KUBELET);
+    files.iter().try_for_each(|file| case.own.file(file).map(drop))?;
+    (case.symptom.link >= Link::Kubelet && !case.own.settings_in(&files).iter().any(Setting::is_flag)).then_some(())?;
+    // A script of the site can add the flags.
+    case.own
+        .setting(KUBELET, "ExecStart")
+        .filter(|start| start.value.ends_with("/kubelet"))?;
+    let of_peer = case.others.iter().flat_map(|other| other.start_files(KUBELET));
+    let known: Option<String> = files
+        .into_iter()
+        .chain(of_peer)
+        .find(|file| file.ends_with("/10-kubeadm.conf"));
+    let hint: String = known.map_or_else(
+        || format!("install the package kubeadm again on node {}", case.own.node),
+        |file| restore(case, &file),
+    );
+    Some(Cause::new(
+        "no-drop-in",
+        "the unit of the kubelet has no flags: kubeadm's drop-in 10-kubeadm.conf is missing or empty",
+        hint,
+    ))
+}
+
+pub fn not_joined(case: &Case<'_>) -> Option<Cause> {
+    let own = case.own;
+    let is_reset: bool = case.part == KUBELET
+        && [CONFIG, KUBECONFIG]
+            .iter()
+            .all(|file| own.entry(file) == Some(Entry::Missing));
+    case.with_value("--kubeconfig", KUBECONFIG).filter(|_| is_reset)?;
+    // A join needs the program too.
+    own.setting(KUBELET, "ExecStart")
+        .filter(|start| own.has(&start.value))?;
+    let hint: String = format!(
+        "to join it: {}",
+        plugin("kubectl evacuate", &[&format!("node/{}", own.node), "--rejoin"])
+    );
+    Some(
+        Cause::new(
+            "not-joined",
+            "the node lacks config.yaml and kubelet.conf, as after a reset",
+            hint,
+        )
+        .until_join(),
+    )
+}
+
+/// The unit ignores a missing file.
+pub fn lost_flags(case: &Case<'_>) -> Option<Cause> {
+    (case.part == KUBELET && case.symptom.state == State::Down).then_some(())?;
+    case.with_value("EnvironmentFile", &format!("-{FLAGS}"))?;
+    let text: String = format!("{FLAGS} {}", case.own.entry(FLAGS)?.defect()?);
+    Some(
+        Cause::new("missing-file", text, restore(case, FLAGS))
+            .about(FLAGS)
+            .until_join(),
+    )
+}
+
+/// Docker's package of containerd has this setting.
+pub fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
+    (case.part.name() == "containerd" && case.symptom.state == State::Silent).then_some(())?;
+    let setting: &Setting = case
+        .settings
+        .iter()
+        .find(|setting| setting.key == "disabled_plugins" && setting.value.contains("cri"))?;
+    let hint: String = match setting.value.contains(',') {
+        true => editor(case, &setting.file, setting.line),
+        false => sed(case, &setting.file, &format!("{}s/^/#/", setting.line)),
+    };
+    Some(Cause::new("cri-disabled", "its CRI plugin is disabled", hint).at(setting))
+}
+
+/// The hint changes the kubelet, because a restart of Docker ends its containers.
+pub fn cgroup_driver(case: &Case<'_>) -> Option<Cause> {
+    let docker = Part::Unit("docker");
+    (case.part == KUBELET && case.is_down() && case.own.runtimes().last() == Some(&docker)).then_some(())?;
+    case.own.process(docker)?;
+    let wanted: &str = case
+        .own
+        .outcome("docker", "")
+        .filter(|answer| answer.code == 0)?
+        .text
+        .lines()
+        .last()?;
+    let setting: Setting = case.own.kubelet_setting("--cgroup-driver", "cgroupDriver")?;
+    (["systemd", "cgroupfs"].contains(&wanted) && setting.value != wanted).then_some(())?;
+    let text: String = format!("its cgroup driver is {}, and that of Docker is {wanted}", setting.value);
+    let cause: Cause = Cause::new("cgroup-driver", text, replace(case, &setting, &setting.value, wanted)).at(&setting);
+    let of_docker = case
+        .own
+        .settings(docker)
+        .into_iter()
+        .filter(|setting| setting.text.contains("cgroupdriver"));
+    Some(of_docker.fold(cause, |cause, setting| cause.showing(&setting.to_string())))
+}
+
+/// With cgroup v2, such pods are restarted every few minutes. Since 1.31, the kubelet asks containerd 2 for its driver.
+pub fn cgroups_of_containerd(case: &Case<'_>) -> Option<Cause> {
+    let (own, containerd) = (case.own, Part::Unit("containerd"));
+    (case.part.is_pod() && case.is_down() && own.runtimes() == [containerd]).then_some(())?;
+    own.kubelet_setting("--cgroup-driver", "cgroupDriver")
+        .filter(|driver| driver.value == "systemd")?;
+    own.entry("/sys/fs/cgroup/cgroup.controllers")
+        .filter(|entry| *entry != Entry::Missing)?;
+    own.ask("version", "containerd")?
+        .split(' ')
+        .find(|word| word.trim_start_matches('v').starts_with("1."))?;
+    let symptom = Symptom::new(Link::Runtime, containerd, State::Unfit, "");
+    let runtime = Case::new(own, case.others, &symptom);
+    let setting: &Setting = runtime
+        .with_value("SystemdCgroup", "false")
+        .filter(|_| runtime.with_value("SystemdCgroup", "true").is_none())?;
+    let text: &str = "the cgroup driver of the kubelet is systemd, and that of containerd is cgroupfs";
+    Some(Cause::new("cgroup-driver", text, replace(&runtime, setting, "false", "true")).at(setting))
+}

@@ -1,0 +1,252 @@
+//! The first link of a node that does not work. What fails after it is its effect.
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use super::{
+    Depth, Link, Reading, View,
+    causes::host::failed_disk,
+    parts::{API_SERVER, CONTROLLERS, ETCD, KUBELET, Part},
+    system::Failure,
+};
+
+/// In seconds. A unit that exits at once is active for a moment at each try.
+const BRIEFLY: i64 = 4;
+/// In seconds. A kubelet renews its Lease every 10.
+const HEARTBEAT: i64 = 25;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum State {
+    /// A person has stopped its unit, or the boot has not started it.
+    Stopped,
+    /// It should run, and has no process.
+    Down,
+    Starting,
+    /// A signal has stopped this process.
+    Frozen(u32),
+    /// It runs, and fails a request.
+    Silent,
+    /// The server in its kubeconfig does not answer.
+    CutOff,
+    /// Its kubeconfig is invalid, or the server rejects it.
+    Rejected,
+    /// The kubelet renews no Lease.
+    NotReporting,
+    /// A condition of the Node, or a pod that does not start.
+    Unfit,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Symptom {
+    pub link: Link,
+    pub part: Part,
+    pub state: State,
+    /// `the kubelet does not start`.
+    pub text: String,
+    /// The error of the request that has shown it.
+    pub said: Option<String>,
+    /// The URL that gave no answer at all.
+    pub unreached: Option<String>,
+}
+
+impl Symptom {
+    /// `predicate` follows the name of the part.
+    pub fn new(link: Link, part: Part, state: State, predicate: &str) -> Self {
+        Self {
+            link,
+            part,
+            state,
+            text: format!("{part} {predicate}"),
+            said: None,
+            unreached: None,
+        }
+    }
+
+    fn saying(self, text: &str) -> Self {
+        Self {
+            said: Some(text.to_owned()).filter(|text| !text.is_empty()),
+            ..self
+        }
+    }
+
+    fn at(self, url: &str, failure: &Failure) -> Self {
+        Self {
+            unreached: matches!(failure, Failure::NoAnswer(_)).then(|| url.to_owned()),
+            ..self.saying(&format!("{url}: {}", failure.text()))
+        }
+    }
+}
+
+pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
+    let runtimes: Vec<Part> = own.runtimes();
+    let runtime_unit: Option<Symptom> = runtimes.iter().find_map(|part| unit(own, *part));
+    let kubelet_unit: Option<Symptom> = unit(own, KUBELET);
+    if view.depth == Depth::Units {
+        return runtime_unit.or(kubelet_unit);
+    }
+    let pods: Vec<Part> = own.static_pods();
+    let pod = |link: Link, part: Part| pods.contains(&part).then(|| static_pod(own, link, part)).flatten();
+    let controller = |part: Part| pod(Link::Controllers, part).or_else(|| access(own, Link::Controllers, part));
+    runtime_unit
+        .or_else(|| runtime(own, &runtimes))
+        .or(kubelet_unit)
+        .or_else(|| health(own, Link::Kubelet, KUBELET))
+        .or_else(|| pod(Link::Etcd, ETCD))
+        .or_else(|| pod(Link::ApiServer, API_SERVER))
+        .or_else(|| access(own, Link::Access, KUBELET))
+        .or_else(|| {
+            CONTROLLERS
+                .into_iter()
+                .filter(|part| pods.contains(part))
+                .find_map(controller)
+        })
+        .or_else(|| node(own, view))
+        .or_else(|| failed_disk(own).map(|_| Symptom::new(Link::Host, KUBELET, State::Unfit, "cannot start pods")))
+        .or_else(|| new_pod(*runtimes.last()?, view.pod_failure.as_ref()?))
+        .or_else(|| from_outside(own, view.unreached.as_ref()?))
+}
+
+pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
+    let unit = own.unit(part.name())?;
+    let link: Link = if part == KUBELET { Link::Kubelet } else { Link::Runtime };
+    let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.now() - at < BRIEFLY);
+    let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
+        ("inactive", _) => (State::Stopped, "is stopped"),
+        ("failed", _) | (_, "auto-restart") => (State::Down, "does not start"),
+        ("active" | "reloading", _) if !is_new_try => return frozen(own, link, part),
+        _ => (State::Starting, "has not finished its start"),
+    };
+    Some(Symptom::new(link, part, state, predicate))
+}
+
+fn frozen(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let process = own.process(part).filter(|process| process.is_frozen)?;
+    Some(Symptom::new(link, part, State::Frozen(process.id), "does not answer"))
+}
+
+/// A request would start a stopped Docker, so all units have to run.
+fn runtime(own: &Reading, units: &[Part]) -> Option<Symptom> {
+    units.iter().try_for_each(|part| own.process(*part).map(drop))?;
+    let part: Part = *units.last()?;
+    let answer = match part.name() {
+        "docker" => own.outcome("docker", "")?,
+        _ => own.outcome("runtime", own.socket().filter(|socket| !socket.is_empty())?)?,
+    };
+    let said: &str = answer.text.lines().next().unwrap_or_default();
+    (answer.code != 0)
+        .then(|| Symptom::new(Link::Runtime, part, State::Silent, "does not answer the kubelet").saying(said))
+}
+
+fn health(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    own.process(part)?;
+    own.probes(part).iter().find_map(|url| {
+        let failure: Failure = own.request(url)?.err()?;
+        Some(Symptom::new(link, part, State::Silent, "runs, but is not healthy").at(url, &failure))
+    })
+}
+
+fn static_pod(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    own.ask("processes", "")?;
+    match own.process(part) {
+        None => Some(Symptom::new(link, part, State::Down, "does not run")),
+        Some(_) => frozen(own, link, part).or_else(|| health(own, link, part)),
+    }
+}
+
+fn access(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let symptom = |state: State, predicate: &str| Symptom::new(link, part, state, predicate);
+    let kubeconfig: String = own.kubeconfig(part)?;
+    if own.file(&kubeconfig)?.is_empty() {
+        return Some(symptom(State::Rejected, "cannot log in to the API server"));
+    }
+    // The requests of this diagnosis use no proxy, so they say nothing about one.
+    if super::causes::network::proxy_of(own, part).is_some() {
+        return None;
+    }
+    if let Some(url) = own.server(part).map(|server| format!("{}/livez", server.value)) {
+        own.ask("url", &url)?;
+        if let Some(Err(failure @ Failure::NoAnswer(_))) = own.request(&url) {
+            return Some(symptom(State::CutOff, "does not reach the API server").at(&url, &failure));
+        }
+    }
+    let login = own
+        .outcome("api", &format!("/api {kubeconfig}"))
+        .filter(|login| login.code != 0)?;
+    Some(symptom(State::Rejected, "cannot log in to the API server").saying(&login.text.replace('\n', " ")))
+}
+
+/// An object as the kubelet reads it.
+pub(super) fn object(own: &Reading, path: &str) -> Option<Value> {
+    let kubeconfig: String = own
+        .kubeconfig(KUBELET)
+        .unwrap_or_else(|| super::parts::KUBECONFIG.to_owned());
+    if let Some(server) = own.server(KUBELET) {
+        own.request(&format!("{}/livez", server.value))?.ok()?;
+    }
+    let answer = own.outcome("api", &format!("{path} {kubeconfig}"))?;
+    serde_json::from_str(answer.text.lines().last()?).ok()
+}
+
+pub(super) fn node_object(own: &Reading, view: &View) -> Option<Value> {
+    view.node
+        .clone()
+        .or_else(|| object(own, &format!("/api/v1/nodes/{}", own.registered_name()?)))
+}
+
+pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
+    node["status"]["conditions"]
+        .as_array()?
+        .iter()
+        .find(|condition| condition["type"] == kind)
+}
+
+/// A node stays Ready for a while after its kubelet has stopped reporting. Its Lease shows that earlier.
+fn has_stale_lease(own: &Reading) -> Option<bool> {
+    let leases: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+    let lease: Value = object(own, &format!("{leases}/{}", own.registered_name()?))?;
+    let renewed: Timestamp = lease["spec"]["renewTime"].as_str()?.parse().ok()?;
+    let allowed: i64 = HEARTBEAT.max(lease["spec"]["leaseDurationSeconds"].as_i64()? / 2);
+    Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))
+}
+
+fn node(own: &Reading, view: &View) -> Option<Symptom> {
+    let silent = || Symptom::new(Link::Node, KUBELET, State::NotReporting, "runs, but does not report");
+    if has_stale_lease(own) == Some(true) {
+        return Some(silent());
+    }
+    let node: Value = node_object(own, view)?;
+    let Some(ready) = condition(&node, "Ready").filter(|ready| ready["status"] != "Unknown") else {
+        return Some(silent());
+    };
+    let message: &str = ready["message"].as_str().unwrap_or_default();
+    let unfit = |link: Link, what: &str| Symptom::new(link, KUBELET, State::Unfit, &format!("reports {what}"));
+    let is_true = |kind: &&str| condition(&node, kind).is_some_and(|condition| condition["status"] == "True");
+    match ["DiskPressure", "MemoryPressure", "PIDPressure"]
+        .into_iter()
+        .find(is_true)
+    {
+        Some(pressure) => Some(unfit(Link::Host, pressure)),
+        None if is_true(&"Ready") => None,
+        None if message.contains("NetworkReady=false") => {
+            Some(unfit(Link::PodNetwork, "that it has no pod network").saying(message))
+        }
+        None => Some(unfit(Link::Node, "NotReady").saying(message)),
+    }
+}
+
+fn new_pod(runtime: Part, failure: &str) -> Option<Symptom> {
+    Some(Symptom::new(Link::PodNetwork, runtime, State::Unfit, "starts no new pod").saying(failure))
+}
+
+/// A firewall usually lets the node reach itself.
+fn from_outside(own: &Reading, server: &str) -> Option<Symptom> {
+    super::system::authority(server).filter(|(host, _)| host != "localhost" && own.is_own(host))?;
+    own.process(API_SERVER)?;
+    let symptom = Symptom::new(
+        Link::Access,
+        API_SERVER,
+        State::CutOff,
+        "works, but this machine does not reach it",
+    );
+    Some(symptom.at(server, &Failure::NoAnswer("no answer".to_owned())))
+}

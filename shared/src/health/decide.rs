@@ -1,0 +1,244 @@
+//! From readings to a diagnosis. Pure.
+
+use serde_json::Value;
+
+use super::{
+    Fault, Link, Outlook, Reading, Repair, Swap,
+    case::Case,
+    causes::{self, Cause},
+    chain::{self, State, Symptom},
+    leads, logs,
+    parts::{ETCD, KUBELET, Part},
+    steps::{align, on_node, plugin},
+};
+
+/// In seconds: for so long after a start or a change, a failure can end by itself.
+const SETTLING: i64 = 45;
+/// In seconds: systemd and a new kubelet try again within this time.
+const NEXT_TRY: i64 = 15;
+
+/// How much of the chain is examined.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Depth {
+    /// Whether the runtime and the kubelet run. It is much quicker.
+    Units,
+    /// All links.
+    #[default]
+    Whole,
+}
+
+/// What the caller knows about a node.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct View {
+    /// How much is examined.
+    pub depth: Depth,
+    /// Its Node. Without it, the node asks the API server itself.
+    pub node: Option<Value>,
+    /// Why a new pod has not started there.
+    pub pod_failure: Option<String>,
+    /// The server in the kubeconfig of the user, if it does not answer.
+    pub unreached: Option<String>,
+}
+
+/// The state of a node.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Diagnosis {
+    /// Its first broken link.
+    pub fault: Option<Fault>,
+    /// The units of the runtime and the kubelet that do not run, in the order of their start.
+    pub stopped: Vec<String>,
+    /// Those that the next boot does not start.
+    pub disabled: Vec<String>,
+    /// What swap means for the next start of the kubelet.
+    pub swap: Swap,
+    /// Whether it has the manifest of etcd.
+    pub has_etcd: bool,
+    /// Whether a process of etcd runs.
+    pub runs_etcd: bool,
+    /// Why the absence of a fault proves nothing.
+    pub unread: Option<&'static str>,
+}
+
+impl Diagnosis {
+    /// `others` are for comparisons.
+    pub fn of(own: &Reading, others: &[Reading], view: &View) -> Self {
+        let is_kubeadm: bool = own.has("/etc/kubernetes/pki");
+        if !own.unit("kubelet").is_some_and(|unit| unit.exists() || is_kubeadm) {
+            return Self {
+                unread: Some("systemd has no unit kubelet there, and other installers are not examined"),
+                ..Self::default()
+            };
+        }
+        let units: Vec<Part> = [own.runtimes(), vec![KUBELET]].concat();
+        let names = |applies: &dyn Fn(Part) -> bool| -> Vec<String> {
+            units
+                .iter()
+                .filter(|part| applies(**part))
+                .map(|part| part.name().to_owned())
+                .collect()
+        };
+        let fault: Option<Fault> =
+            chain::first(own, view).map(|symptom| explain(&Case::new(own, others, &symptom), view));
+        let lacks_node: bool = fault.is_none() && view.depth == Depth::Whole && chain::node_object(own, view).is_none();
+        Self {
+            fault,
+            stopped: names(&|part| {
+                chain::unit(own, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
+            }),
+            disabled: names(&|part| is_disabled(own, part)),
+            swap: own.swap(),
+            has_etcd: own.has(&ETCD.manifest()),
+            runs_etcd: own.process(ETCD).is_some(),
+            unread: lacks_node.then_some("its Node is deleted, or cannot be read"),
+        }
+    }
+}
+
+/// A socket or another service can start a runtime.
+fn is_disabled(own: &Reading, part: Part) -> bool {
+    let Some(unit) = own.unit(part.name()) else {
+        return false;
+    };
+    let starts_otherwise = || {
+        ["WantedBy", "RequiredBy", "BoundBy"]
+            .iter()
+            .any(|key| unit.get(key).contains(".service"))
+            || own
+                .unit(&format!("{}.socket", part.name()))
+                .is_some_and(|socket| socket.get("UnitFileState") == "enabled")
+    };
+    unit.get("UnitFileState") == "disabled" && (part == KUBELET || !starts_otherwise())
+}
+
+fn explain(case: &Case<'_>, view: &View) -> Fault {
+    let Symptom { link, text, .. } = case.symptom;
+    let Some(cause) = causes::first(case) else {
+        return unexplained(case, view);
+    };
+    let Cause {
+        id,
+        file,
+        evidence,
+        hint,
+        repair,
+        ends_with_join,
+        ..
+    } = cause;
+    Fault {
+        link: cause.link.unwrap_or(*link),
+        component: case.part.name(),
+        id,
+        summary: match (&case.symptom.state, cause.text.as_str()) {
+            (_, "") => text.clone(),
+            (State::Stopped | State::Starting, why) => format!("{} does not start, because {why}", case.part),
+            (_, why) => format!("{text}, because {why}"),
+        },
+        file,
+        evidence,
+        leads: Vec::new(),
+        hint,
+        outlook: Outlook::Lasts,
+        repair,
+        ends_with_join,
+    }
+}
+
+fn unexplained(case: &Case<'_>, view: &View) -> Fault {
+    let Symptom { link, text, .. } = case.symptom;
+    let outlook: Outlook = outlook(case);
+    let differences = case.differences().iter().take(2).map(|difference| difference.text());
+    Fault {
+        link: *link,
+        component: case.part.name(),
+        id: "unexplained".to_owned(),
+        summary: text.clone(),
+        file: None,
+        evidence: case
+            .errors()
+            .iter()
+            .take(2)
+            .map(|line| causes::shortened(line))
+            .collect(),
+        leads: differences
+            .chain(leads::other_version(case))
+            .chain(leads::latest_change(case))
+            .collect(),
+        hint: next_step(case),
+        outlook,
+        repair: restart(case, view, outlook),
+        ends_with_join: *link > Link::Kubelet,
+    }
+}
+
+fn next_step(case: &Case<'_>) -> String {
+    let node: &str = &case.own.node;
+    let guess = case.differences().first();
+    let log: String = match case.part {
+        Part::Unit(name) => format!("journalctl -u {name} -n 50"),
+        Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
+    };
+    match (case.symptom.link, guess) {
+        (_, Some(guess)) if guess.is_slip() => format!("if the first guess is right, {}", align(case, guess)),
+        (Link::PodNetwork, _) => format!("for the pod network: {}", plugin("kubectl cni-purge doctor", &[])),
+        (Link::Etcd, _) => format!("for etcd: {}", plugin("kubectl etcd-status", &[])),
+        (_, Some(guess)) => format!("if the first guess is right, {}", align(case, guess)),
+        _ if case.symptom.state == State::CutOff => {
+            format!(
+                "check what serves that address, and firewalls on the way; for the control plane: {}",
+                plugin("kubectl etcd-status", &[])
+            )
+        }
+        _ => format!("for its log, {}", on_node(node, &log)),
+    }
+}
+
+fn outlook(case: &Case<'_>) -> Outlook {
+    let own: &Reading = case.own;
+    let is_new = |time: i64| own.now() - time < SETTLING;
+    // A static pod exits while the one before it is still starting.
+    let parts = own.runtimes().into_iter().chain([KUBELET]).chain(own.static_pods());
+    let has_new_process: bool = parts
+        .filter_map(|part| own.process(part))
+        .any(|process| process.age < SETTLING);
+    let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
+    if has_exited && !(case.part.is_pod() && has_new_process) {
+        Outlook::Crashes
+    } else if has_new_process || is_new(logs::last_change(own, case.part)) {
+        Outlook::Settles
+    } else {
+        Outlook::Open
+    }
+}
+
+/// A restart helps against a pause before the next try, and against a program that hangs. No log decides it.
+fn restart(case: &Case<'_>, view: &View, outlook: Outlook) -> Option<Repair> {
+    let own: &Reading = case.own;
+    let is_ready = || {
+        chain::node_object(own, view)
+            .is_some_and(|node| chain::condition(&node, "Ready").is_some_and(|ready| ready["status"] == "True"))
+    };
+    let unit: Part = match (case.part, &case.symptom.state) {
+        (Part::Unit(name), State::Down) => {
+            return (own.unit(name)?.get("ActiveState") == "failed").then(|| Repair::Start(name.to_owned()));
+        }
+        _ if outlook == Outlook::Settles => return None,
+        (Part::Pod(_), State::Down)
+            if logs::last_output(own, case.part).is_none_or(|end| own.now() - end > NEXT_TRY) =>
+        {
+            KUBELET
+        }
+        // One slow answer is no reason while the kubelet is content.
+        (Part::Unit(_), State::Silent) if !is_ready() => case.part,
+        (Part::Unit(_), State::NotReporting) => KUBELET,
+        _ => return None,
+    };
+    let stopped = Symptom::new(case.symptom.link, unit, State::Stopped, "");
+    let would_start: bool = matches!(
+        causes::first(&Case::new(own, &[], &stopped))?.repair,
+        Some(Repair::Start(_))
+    );
+    would_start.then(|| Repair::Restart(unit.name().to_owned()))
+}

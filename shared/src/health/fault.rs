@@ -1,0 +1,113 @@
+//! The first broken link of a node, as the user sees it.
+
+use serde::Serialize;
+
+use super::Repair;
+use crate::{
+    Error,
+    finding::{Finding, Level},
+};
+
+/// In the order in which they depend on each other.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Link {
+    /// Disks, memory, the clock and the name.
+    Host,
+    /// The container runtime.
+    Runtime,
+    /// The unit and the process of the kubelet.
+    Kubelet,
+    /// The static pod of etcd.
+    Etcd,
+    /// The static pod of the API server.
+    ApiServer,
+    /// The way to the API server, and the login of the kubelet.
+    Access,
+    /// The controller manager and the scheduler.
+    Controllers,
+    /// The Lease and the conditions of the Node.
+    Node,
+    /// What a new pod needs.
+    PodNetwork,
+}
+
+/// Whether a wait can help.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Outlook {
+    /// The cause is known, and does not end by itself.
+    Lasts,
+    /// The program has exited since its last change, for no known cause.
+    Crashes,
+    /// A part has just started or changed.
+    Settles,
+    /// Nothing shows how it continues.
+    Open,
+}
+
+/// Its texts come from a node, and are not escaped.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Fault {
+    /// What is broken.
+    pub link: Link,
+    /// The unit or the static pod.
+    pub component: &'static str,
+    /// The kind of the cause, such as `swap`; or `unexplained`.
+    pub id: String,
+    /// The symptom, and its cause if that is known.
+    pub summary: String,
+    /// The file that is wrong or missing.
+    pub file: Option<String>,
+    /// The setting with its line, and errors of the last start.
+    pub evidence: Vec<String>,
+    /// Guesses, the likeliest first.
+    pub leads: Vec<String>,
+    /// The step by hand.
+    pub hint: String,
+    /// Whether a wait can help.
+    pub outlook: Outlook,
+    /// What a plugin may do instead of that step.
+    #[serde(skip)]
+    pub repair: Option<Repair>,
+    /// Whether `kubeadm reset` and a join would end it.
+    #[serde(skip)]
+    pub ends_with_join: bool,
+}
+
+impl Fault {
+    /// Whether only the user can end it.
+    pub fn needs_user(&self) -> bool {
+        self.outlook == Outlook::Lasts && self.repair.is_none()
+    }
+
+    /// The lines below the summary.
+    pub fn details(&self) -> impl Iterator<Item = String> {
+        let leads = self.leads.iter().map(|lead| format!("a guess: {lead}"));
+        self.evidence.iter().cloned().chain(leads)
+    }
+
+    /// The summary and the details in one paragraph.
+    pub fn text(&self) -> String {
+        self.details()
+            .fold(self.summary.clone(), |text, line| format!("{text}; {line}"))
+    }
+
+    /// Adds the summary, the details and the hint to an error.
+    pub fn explain(&self, error: Error) -> Error {
+        self.details()
+            .fold(error.caused_by(&self.summary), Error::caused_by)
+            .hint(&self.hint)
+    }
+
+    /// As the finding of a check.
+    pub fn finding(&self, id: &'static str, node: &str) -> Finding {
+        Finding {
+            nodes: vec![node.to_owned()],
+            ..Finding::new(id, Level::Crit, format!("node {node}: {}", self.text())).hint(&self.hint)
+        }
+    }
+}

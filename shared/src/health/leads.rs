@@ -1,0 +1,205 @@
+//! What differs from a working node or from kubeadm's configuration, and what has changed. A lead is no cause.
+
+use std::{cmp::Reverse, time::Duration};
+
+use super::{
+    Reading,
+    case::Case,
+    chain::object,
+    parts::{CA, CONFIG, ETCD, Part},
+    settings::{HIDDEN, Setting, is_slip, parse},
+};
+use crate::ui::human_duration;
+
+/// In seconds: kubeadm writes all its files within this time.
+const SETUP: i64 = 30;
+/// Beginnings of keys whose values belong to one node.
+const OWN: [&str; 5] = [
+    "--initial-cluster",
+    "--provider-id",
+    "providerID",
+    "--node-labels",
+    "Description",
+];
+const DEFAULTS: &str = "kubeadm's default";
+
+/// At least one of the two settings exists.
+#[derive(Debug, Clone)]
+pub(super) struct Difference {
+    pub file: String,
+    pub own: Option<Setting>,
+    pub usual: Option<Setting>,
+    /// `node w2`.
+    pub source: String,
+}
+
+impl Difference {
+    pub fn is_slip(&self) -> bool {
+        self.own
+            .iter()
+            .zip(&self.usual)
+            .any(|(own, usual)| is_slip(&own.text, &usual.text))
+    }
+
+    pub fn text(&self) -> String {
+        let Self { file, source, .. } = self;
+        match (&self.own, &self.usual) {
+            (Some(own), Some(usual)) => format!("{own}; {source} has {:.120}", usual.text),
+            (Some(own), None) => format!("{own}; {source} lacks that"),
+            (None, usual) => format!(
+                "{file} lacks {:.120}; {source} has it",
+                usual.as_ref().map_or("", |usual| &usual.text)
+            ),
+        }
+    }
+}
+
+/// The name and the content of the ConfigMap from which kubeadm writes the configuration of a kubelet.
+pub(super) fn stored_configuration(own: &Reading) -> Option<(String, String)> {
+    let minor: &str = own.ask("version", "kubelet")?.split('.').nth(1)?;
+    ["kubelet-config".to_owned(), format!("kubelet-config-1.{minor}")]
+        .into_iter()
+        .find_map(|name| {
+            let map = object(own, &format!("/api/v1/namespaces/kube-system/configmaps/{name}"))?;
+            Some((name, map["data"]["kubelet"].as_str()?.to_owned()))
+        })
+}
+
+/// Where a file is compared with, and the content there as this node would have it.
+fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
+    let own: &Reading = case.own;
+    if let Some(peer) = case.peer() {
+        let translate = |line: &str| {
+            // All nodes can use the API server on that one.
+            if line.contains("server: ") && !case.part.is_pod() {
+                return line.to_owned();
+            }
+            replace_word(
+                &replace_word(line, &peer.main_address(), &own.main_address()),
+                &peer.node,
+                &own.node,
+            )
+        };
+        let lines: Vec<String> = peer.file(file)?.lines().map(translate).collect();
+        return Some((format!("node {}", peer.node), lines.join("\n")));
+    }
+    if file == CONFIG {
+        return stored_configuration(own).map(|(name, text)| (format!("the ConfigMap {name}"), text));
+    }
+    (file == case.part.manifest()).then_some(())?;
+    let text: &str = own.ask("default", &format!("{} {}", case.part.name(), own.main_address()))?;
+    (!text.is_empty()).then(|| (DEFAULTS.to_owned(), text.to_owned()))
+}
+
+fn replace_word(text: &str, old: &str, new: &str) -> String {
+    let is_separator = |c: char| !c.is_alphanumeric() && !"-.".contains(c);
+    let words = text
+        .split_inclusive(is_separator)
+        .map(|word| match word.trim_end_matches(is_separator) == old {
+            true => word.replacen(old, new, 1),
+            false => word.to_owned(),
+        });
+    words.collect()
+}
+
+pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
+    // Each member is unhealthy while etcd has no quorum.
+    if case.part == ETCD && !case.is_down() {
+        return Vec::new();
+    }
+    let mut files: Vec<String> = case.own.files(case.part);
+    files.extend(
+        case.peer()
+            .into_iter()
+            .flat_map(|peer| peer.files(case.part))
+            .filter(|file| !case.own.has(file)),
+    );
+    files.sort();
+    files.dedup();
+    let mut all: Vec<Difference> = Vec::new();
+    for file in files {
+        let (Some(content), Some((source, usual))) = (case.own.file(&file), reference(case, &file)) else {
+            continue;
+        };
+        let mut found: Vec<Difference> = compare(&file, content, &usual, &source);
+        // kubeadm init and join name the entries of a kubeconfig differently, and a site chooses its networks and images.
+        let is_kubeconfig: bool = case.own.kubeconfig(case.part).as_ref() == Some(&file);
+        let is_choice = |own: &Setting| {
+            ["cidr", "range", "cluster-name", "allocate-node"]
+                .iter()
+                .any(|part| own.key.contains(part))
+        };
+        found.retain(|one| match &one.own {
+            own if is_kubeconfig => one.is_slip() || own.as_ref().is_some_and(|own| own.key == "server"),
+            Some(own) if source == DEFAULTS => !is_choice(own) && (own.key != "image" || one.is_slip()),
+            _ => true,
+        });
+        all.extend(found);
+    }
+    all.sort_by_cached_key(|one| {
+        Reverse((
+            case.own.changed(&one.file).unwrap_or(i64::MAX),
+            one.is_slip(),
+            one.own.is_some(),
+        ))
+    });
+    all
+}
+
+fn compare(file: &str, content: &str, reference: &str, source: &str) -> Vec<Difference> {
+    let [mut own, mut usual] = [content, reference].map(|text| {
+        let mut settings: Vec<Setting> = parse(file, text);
+        settings.retain(|one| {
+            one.value.len() < 200 && one.value != HIDDEN && !OWN.iter().any(|key| one.key.starts_with(key))
+        });
+        settings
+    });
+    let mut take = |own: &Setting, fits: fn(&Setting, &Setting) -> bool| {
+        let fitting = usual.iter().enumerate().filter(|(_, other)| fits(own, other));
+        let (at, _) = fitting.min_by_key(|(_, other)| other.line.abs_diff(own.line))?;
+        Some(usual.remove(at))
+    };
+    own.retain(|one| take(one, |a, b| a.key == b.key && a.value == b.value).is_none());
+    let mut pairs: Vec<(Option<Setting>, Option<Setting>)> = Vec::new();
+    for one in own {
+        let other = take(&one, |a, b| is_slip(&a.text, &b.text)).or_else(|| take(&one, |a, b| a.key == b.key));
+        pairs.push((Some(one), other));
+    }
+    pairs.extend(
+        usual
+            .into_iter()
+            .filter(|one| !one.value.is_empty())
+            .map(|one| (None, Some(one))),
+    );
+    let difference = |(own, usual): (Option<Setting>, Option<Setting>)| Difference {
+        file: file.to_owned(),
+        own,
+        usual,
+        source: source.to_owned(),
+    };
+    pairs.into_iter().map(difference).collect()
+}
+
+/// The file or program of the part that has changed last, unless kubeadm has written it.
+pub(super) fn latest_change(case: &Case<'_>) -> Option<String> {
+    let own: &Reading = case.own;
+    let program: Option<String> = own.setting(case.part, "ExecStart").map(|start| start.value);
+    let files = own.files(case.part).into_iter().chain(program);
+    let (time, file) = files.filter_map(|file| Some((own.changed(&file)?, file))).max()?;
+    let age = Duration::from_secs(own.now().abs_diff(time));
+    (time > own.changed(CA)? + SETUP).then(|| format!("{file} has changed {} ago", human_duration(age)))
+}
+
+pub(super) fn other_version(case: &Case<'_>) -> Option<String> {
+    let Part::Unit(name) = case.part else { return None };
+    let peer: &Reading = case.peer()?;
+    let [own, usual] = [case.own, peer].map(|node| {
+        let mut words = node.ask("version", name)?.split([' ', ',', '\n']);
+        words.find(|word| word.trim_start_matches('v').starts_with(|c: char| c.is_ascii_digit()))
+    });
+    let (own, usual) = own.zip(usual).filter(|(own, usual)| own != usual)?;
+    Some(format!(
+        "{} has version {own}; node {} has {usual}",
+        case.part, peer.node
+    ))
+}

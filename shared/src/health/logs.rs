@@ -1,0 +1,157 @@
+//! The errors of the last start. A line is no evidence once a setting has changed, or what the program needs has started.
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use super::{
+    Reading,
+    causes::names::inputs,
+    parts::{KUBELET, Part},
+    reading::seconds,
+};
+
+/// In seconds: a program that runs repeats an error that lasts.
+const RECENT: i64 = 60;
+/// In seconds: the longest pause of the kubelet between two tries.
+const BACK_OFF: i64 = 320;
+/// Parts of lines about a failure, in lower case.
+const FAILURES: [&str; 10] = [
+    "error",
+    "fail",
+    "fatal",
+    "panic",
+    "invalid",
+    "unable",
+    "unknown",
+    "cannot",
+    "not defined",
+    "no such",
+];
+
+/// When a file of a part has last changed, or a unit before it has started.
+pub(super) fn last_change(own: &Reading, part: Part) -> i64 {
+    let named = inputs(own, part).into_iter().map(|input| input.path);
+    let files = own
+        .files(part)
+        .into_iter()
+        .chain(named)
+        .filter_map(|file| own.changed(&file));
+    let earlier = own.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    let starts = earlier.filter_map(|runtime| own.unit(runtime.name())?.started());
+    files
+        .chain(starts)
+        .filter(|time| *time <= own.now() + RECENT)
+        .max()
+        .unwrap_or_default()
+}
+
+pub(super) fn last_start(own: &Reading, part: Part) -> Option<i64> {
+    match part {
+        Part::Unit(name) => own.unit(name)?.started(),
+        Part::Pod(name) => Some(
+            entry(own.ask("log", name)?.lines().nth(1)?)
+                .0
+                .parse::<Timestamp>()
+                .ok()?
+                .as_second(),
+        ),
+    }
+}
+
+/// When the log of a static pod has ended.
+pub(super) fn last_output(own: &Reading, part: Part) -> Option<i64> {
+    seconds(own.ask("log", part.name())?.lines().next()?)
+}
+
+/// The oldest first.
+pub(super) fn errors(own: &Reading, part: Part) -> Vec<String> {
+    let changed: i64 = last_change(own, part);
+    let runs: bool = own.process(part).is_some();
+    let started: Option<i64> = last_start(own, part).filter(|started| runs || *started >= changed);
+    let since: Option<i64> = started.map(|started| if runs { started.max(own.now() - RECENT) } else { started });
+    let mut lines: Vec<String> = match (part, since) {
+        (_, None) => Vec::new(),
+        // Tenants choose the text of errors about their pods.
+        (Part::Unit(name), Some(since)) => journal(own, name, since)
+            .filter(|line| !line.contains(" pod="))
+            .collect(),
+        (Part::Pod(name), Some(since)) => of_container(own, name, since),
+    };
+    if part.is_pod() && !runs {
+        lines.extend(of_kubelet(own, part, changed.max(started.unwrap_or_default())));
+    }
+    lines.dedup();
+    lines
+}
+
+fn journal<'a>(own: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item = String> + use<'a> {
+    let is_summary = |line: &&str| {
+        ["Failed with result", "Main process exited", "Scheduled restart"]
+            .iter()
+            .any(|part| line.contains(part))
+    };
+    let lines = own
+        .ask("journal", &format!("{unit} {since}"))
+        .unwrap_or_default()
+        .lines();
+    lines
+        .filter(move |line| !is_summary(line) && !line.starts_with("Failed to start "))
+        .filter_map(error)
+}
+
+fn of_container(own: &Reading, name: &str, since: i64) -> Vec<String> {
+    let entries = own.ask("log", name).unwrap_or_default().lines().skip(2).map(entry);
+    let recent = entries.filter(|(time, _)| time.parse::<Timestamp>().is_ok_and(|time| time.as_second() >= since));
+    recent.filter_map(|(_, text)| error(&text)).collect()
+}
+
+/// The kubelet knows why a container does not even start.
+fn of_kubelet(own: &Reading, part: Part, since: i64) -> Vec<String> {
+    let since: i64 = since
+        .max(own.now() - BACK_OFF)
+        .max(last_start(own, KUBELET).unwrap_or_default());
+    let names: [String; 2] = [format!("pod=\"kube-system/{}-", part.name()), part.manifest()];
+    let is_effect = |line: &str| {
+        ["CrashLoopBackOff", "mirror pod", "status for pod", "dial tcp"]
+            .iter()
+            .any(|part| line.contains(part))
+    };
+    journal(own, "kubelet", since)
+        .filter(|line| names.iter().any(|name| line.contains(name)) && (line.contains("Image") || !is_effect(line)))
+        .collect()
+}
+
+/// The time and the text of a line of a container. Docker writes JSON; others write `TIME STREAM P|F TEXT`.
+fn entry(line: &str) -> (String, String) {
+    if let Ok(entry) = serde_json::from_str::<Value>(line) {
+        let field = |name: &str| entry[name].as_str().unwrap_or_default().trim_end().to_owned();
+        return (field("time"), field("log"));
+    }
+    let mut words = line.splitn(4, ' ').map(str::to_owned);
+    (words.next().unwrap_or_default(), words.nth(2).unwrap_or_default())
+}
+
+/// The text of a line about a failure, without the prefix of its logger.
+pub(super) fn error(line: &str) -> Option<String> {
+    if let Ok(entry) = serde_json::from_str::<Value>(line) {
+        let parts: Vec<&str> = ["msg", "error", "err"]
+            .iter()
+            .filter_map(|key| entry[key].as_str())
+            .collect();
+        return (parts.len() > 1 || entry["level"] == "fatal").then(|| parts.join(": "));
+    }
+    let is_usage: bool = line.starts_with([' ', '\t']) || line.starts_with("Flag --") || line.contains("=true|false");
+    let text: &str = match line.split_once("] ").filter(|(prefix, _)| prefix.contains(".go:")) {
+        Some((prefix, text)) => prefix.starts_with(['E', 'F']).then_some(text)?,
+        None if is_usage || line.contains("level=warn") => return None,
+        None => FAILURES
+            .iter()
+            .any(|word| line.to_ascii_lowercase().contains(word))
+            .then_some(line)?,
+    };
+    Some(
+        text.trim_start_matches("\"command failed\" err=")
+            .replace("\\n", " ")
+            .replace('\\', ""),
+    )
+}

@@ -1,0 +1,33 @@
+//! Why a node does not work: one diagnosis for workers and control plane nodes.
+//!
+//! `chain` finds the first broken link, `causes` explains it, and `leads` compares it with a working node. All three are
+//! pure functions of a [`Reading`], which notes each question that it cannot answer. [`examine`] asks the node those, and
+//! decides again until none is left. So a log is read only after a symptom, and a recorded reading is a test.
+
+mod case;
+mod causes;
+mod chain;
+mod decide;
+mod fault;
+mod gather;
+mod leads;
+mod logs;
+mod parts;
+mod reading;
+mod repair;
+mod settings;
+mod steps;
+mod system;
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests;
+
+pub use self::{
+    decide::{Depth, Diagnosis, View},
+    fault::{Fault, Link, Outlook},
+    gather::examine,
+    reading::Reading,
+    repair::{Bootstrap, Repair},
+    steps::repair_command,
+    system::Swap,
+};

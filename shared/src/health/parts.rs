@@ -1,0 +1,283 @@
+//! The programs of a node, and the files that configure them.
+
+use std::fmt;
+
+use serde_json::Value;
+
+use super::{
+    Reading,
+    settings::{Setting, last, parse},
+    system::{Process, url},
+};
+use crate::machine::runtime_of;
+
+pub(super) const CONFIG: &str = "/var/lib/kubelet/config.yaml";
+pub(super) const FLAGS: &str = "/var/lib/kubelet/kubeadm-flags.env";
+pub(super) const KUBECONFIG: &str = "/etc/kubernetes/kubelet.conf";
+pub(super) const MANIFESTS: &str = "/etc/kubernetes/manifests";
+pub(super) const CA: &str = "/etc/kubernetes/pki/ca.crt";
+pub(super) const RUNTIMES: [&str; 4] = ["crio", "containerd", "docker", "cri-docker"];
+
+pub(super) const KUBELET: Part = Part::Unit("kubelet");
+pub(super) const ETCD: Part = Part::Pod("etcd");
+pub(super) const API_SERVER: Part = Part::Pod("kube-apiserver");
+pub(super) const CONTROLLERS: [Part; 2] = [Part::Pod("kube-controller-manager"), Part::Pod("kube-scheduler")];
+
+/// A service of systemd, or a static pod.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Part {
+    Unit(&'static str),
+    Pod(&'static str),
+}
+
+impl Part {
+    pub fn name(self) -> &'static str {
+        let (Self::Unit(name) | Self::Pod(name)) = self;
+        name
+    }
+
+    pub fn is_pod(self) -> bool {
+        matches!(self, Self::Pod(_))
+    }
+
+    pub fn manifest(self) -> String {
+        format!("{MANIFESTS}/{}.yaml", self.name())
+    }
+
+    /// The name of its process in the kernel.
+    pub fn program(self) -> String {
+        format!("{:.15}", self.name())
+    }
+}
+
+impl fmt::Display for Part {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(if *self == KUBELET { "the kubelet" } else { self.name() })
+    }
+}
+
+impl Reading {
+    /// Where the kubelet looks for its runtime.
+    pub(super) fn socket(&self) -> Option<&str> {
+        Some(self.ask("socket", "")?.trim_start_matches("unix://"))
+    }
+
+    /// The units of its runtime, in the order of their start.
+    pub(super) fn runtimes(&self) -> Vec<Part> {
+        let Some(socket) = self.socket() else { return Vec::new() };
+        let exists = |name: &&str| self.unit(name).is_some_and(|unit| unit.exists());
+        let names: Vec<&'static str> = match runtime_of(socket) {
+            Some("docker") => {
+                let is_separate: bool = self.setting(Part::Unit("docker"), "--containerd").is_some();
+                let all = [
+                    ("containerd", is_separate),
+                    ("docker", true),
+                    ("cri-docker", socket.contains("cri-dockerd")),
+                ];
+                all.into_iter()
+                    .filter_map(|(name, is_used)| is_used.then_some(name))
+                    .collect()
+            }
+            Some("cri-o") => vec!["crio"],
+            Some(name) => vec![name],
+            None => RUNTIMES.into_iter().filter(exists).take(1).collect(),
+        };
+        // A runtime that runs can have a unit with another name.
+        names
+            .into_iter()
+            .filter(|name| exists(name) || !self.has(socket))
+            .map(Part::Unit)
+            .collect()
+    }
+
+    /// Those that kubeadm has set up here, also if their manifests are gone.
+    pub(super) fn static_pods(&self) -> Vec<Part> {
+        let signs =
+            ["scheduler.conf", "controller-manager.conf"].map(|name| self.has(&format!("/etc/kubernetes/{name}")));
+        if !signs.contains(&true) {
+            return Vec::new();
+        }
+        let is_local = |servers: Setting| servers.value == "https://127.0.0.1:2379";
+        let has_etcd: bool = self.has(&ETCD.manifest())
+            || (self.has("/etc/kubernetes/pki/etcd/peer.crt")
+                && self.setting(API_SERVER, "--etcd-servers").is_none_or(is_local));
+        has_etcd
+            .then_some(ETCD)
+            .into_iter()
+            .chain([API_SERVER])
+            .chain(CONTROLLERS)
+            .collect()
+    }
+
+    pub(super) fn settings_in(&self, files: &[String]) -> Vec<Setting> {
+        files
+            .iter()
+            .flat_map(|file| parse(file, self.file(file).unwrap_or_default()))
+            .collect()
+    }
+
+    /// Its manifest; or its unit, drop-ins and files of variables.
+    pub(super) fn start_files(&self, part: Part) -> Vec<String> {
+        let Part::Unit(name) = part else {
+            return vec![part.manifest()];
+        };
+        let paths = self
+            .unit(name)
+            .into_iter()
+            .flat_map(|unit| [unit.get("FragmentPath"), unit.get("DropInPaths")]);
+        let mut files: Vec<String> = paths.flat_map(str::split_whitespace).map(str::to_owned).collect();
+        let variables = self
+            .settings_in(&files)
+            .into_iter()
+            .filter(|setting| setting.key == "EnvironmentFile");
+        files.extend(variables.map(|setting| setting.value.trim_start_matches('-').to_owned()));
+        files
+    }
+
+    /// A setting in those files.
+    pub(super) fn setting(&self, part: Part, key: &str) -> Option<Setting> {
+        last(self.settings_in(&self.start_files(part)), key)
+    }
+
+    /// The path on the node that a flag names.
+    fn named_file(&self, part: Part, flag: &str) -> Option<String> {
+        self.on_host(part, self.setting(part, flag)?.path()?)
+    }
+
+    pub(super) fn configuration(&self, part: Part) -> Option<String> {
+        let (flag, default) = match part.name() {
+            "containerd" => ("--config", Some("/etc/containerd/config.toml")),
+            "docker" => ("--config-file", Some("/etc/docker/daemon.json")),
+            "crio" => ("--config", Some("/etc/crio/crio.conf")),
+            _ => ("--config", None),
+        };
+        self.named_file(part, flag).or(default.map(str::to_owned))
+    }
+
+    pub(super) fn kubeconfig(&self, part: Part) -> Option<String> {
+        self.named_file(part, "--kubeconfig")
+    }
+
+    /// That in its kubeconfig, unless the file has several.
+    pub(super) fn server(&self, part: Part) -> Option<Setting> {
+        let all: Vec<Setting> = self.settings_in(self.kubeconfig(part).as_slice());
+        let mut servers = all.into_iter().filter(|setting| setting.key == "server");
+        servers.next().filter(|_| servers.next().is_none())
+    }
+
+    pub(super) fn files(&self, part: Part) -> Vec<String> {
+        let named = self.configuration(part).into_iter().chain(self.kubeconfig(part));
+        self.start_files(part).into_iter().chain(named).collect()
+    }
+
+    pub(super) fn settings(&self, part: Part) -> Vec<Setting> {
+        self.settings_in(&self.files(part))
+    }
+
+    /// A flag wins over the configuration.
+    pub(super) fn kubelet_setting(&self, flag: &str, key: &str) -> Option<Setting> {
+        self.setting(KUBELET, flag)
+            .or_else(|| last(self.settings_in(self.configuration(KUBELET).as_slice()), key))
+    }
+
+    /// The name with which the kubelet registers.
+    pub(super) fn kubelet_name(&self) -> Option<String> {
+        let hostname: Option<String> = self.ask("kernel", "sys/kernel/hostname").map(str::to_owned);
+        let chosen: Option<String> = self
+            .setting(KUBELET, "--hostname-override")
+            .map(|setting| setting.value);
+        Some(chosen.or(hostname)?.to_ascii_lowercase())
+    }
+
+    /// Null if it is invalid.
+    pub(super) fn document(&self, file: &str) -> Value {
+        serde_yaml::from_str(self.file(file).unwrap_or_default()).unwrap_or_default()
+    }
+
+    /// Where a path of a program is on the node. Nothing if no volume of its pod has it.
+    pub(super) fn on_host(&self, part: Part, path: &str) -> Option<String> {
+        if !part.is_pod() {
+            return Some(path.to_owned());
+        }
+        let pod: Value = self.document(&part.manifest());
+        let mounts = pod["spec"]["containers"][0]["volumeMounts"].as_array()?.iter();
+        let covering = mounts.filter_map(|mount| {
+            let rest: &str = path.strip_prefix(mount["mountPath"].as_str()?.trim_end_matches('/'))?;
+            (rest.is_empty() || rest.starts_with('/')).then_some((mount, rest))
+        });
+        let (mount, rest) = covering.min_by_key(|(_, rest)| rest.len())?;
+        let volume: &Value = pod["spec"]["volumes"]
+            .as_array()?
+            .iter()
+            .find(|volume| volume["name"] == mount["name"])?;
+        let inner: String = mount["subPath"]
+            .as_str()
+            .map(|name| format!("/{name}"))
+            .unwrap_or_default();
+        Some(format!(
+            "{}{inner}{rest}",
+            volume["hostPath"]["path"].as_str()?.trim_end_matches('/')
+        ))
+    }
+
+    pub(super) fn process(&self, part: Part) -> Option<Process> {
+        match part {
+            Part::Unit(name) => {
+                self.parse_process(self.ask("kernel", &format!("{}/stat", self.unit(name)?.get("MainPID")))?)
+            }
+            Part::Pod(_) => {
+                let name: String = format!("({})", part.program());
+                let own = self.ask("processes", "")?.lines().filter(|line| line.contains(&name));
+                own.filter_map(|line| self.parse_process(line))
+                    .min_by_key(|process| process.age)
+            }
+        }
+    }
+
+    /// The URLs at which it shows its health. For a pod, those that the kubelet asks.
+    pub(super) fn probes(&self, part: Part) -> Vec<String> {
+        if part == KUBELET {
+            return self.kubelet_probes();
+        }
+        let pod: Value = if part.is_pod() {
+            self.document(&part.manifest())
+        } else {
+            Value::Null
+        };
+        let container: &Value = &pod["spec"]["containers"][0];
+        let each = ["livenessProbe", "startupProbe", "readinessProbe"]
+            .into_iter()
+            .filter_map(|kind| {
+                let get: &Value = &container[kind]["httpGet"];
+                let named = container["ports"]
+                    .as_array()
+                    .into_iter()
+                    .flatten()
+                    .find(|port| port["name"] == get["port"]);
+                let port: String = named.map_or(&get["port"], |port| &port["containerPort"]).to_string();
+                let scheme: String = get["scheme"].as_str().unwrap_or("http").to_ascii_lowercase();
+                let host: String = get["host"].as_str().map_or_else(|| self.main_address(), str::to_owned);
+                Some(url(&scheme, &host, port.trim_matches('"'), get["path"].as_str()?))
+            });
+        each.collect()
+    }
+
+    fn kubelet_probes(&self) -> Vec<String> {
+        let value = |flag: &str, key: &str, default: &str| {
+            self.kubelet_setting(flag, key)
+                .map_or_else(|| default.to_owned(), |setting| setting.value)
+        };
+        let local = ("http", value("--healthz-port", "healthzPort", "10248"));
+        let public = ("https", value("--port", "port", "10250"));
+        // The file can be newer than the process, so only its open ports count.
+        let each = [local, public].into_iter().filter_map(|(scheme, port)| {
+            let open = self
+                .listeners()
+                .find(|open| open.program == "kubelet" && open.port.to_string() == port)?;
+            let is_any: bool = ["*", "::", "0.0.0.0"].contains(&open.address);
+            let host: &str = if is_any { "127.0.0.1" } else { open.address };
+            Some(url(scheme, host, &port, "/healthz"))
+        });
+        each.collect()
+    }
+}

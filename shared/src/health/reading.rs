@@ -1,0 +1,139 @@
+//! The answers of a node, and the questions that are still open.
+
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
+
+use serde::{Deserialize, Serialize};
+
+use crate::ssh::sections;
+
+/// A function of `read.sh`, and its argument.
+pub(super) type Question = (&'static str, String);
+
+/// What a node has answered. It contains no key. Its methods return nothing for what is unread.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub struct Reading {
+    pub(super) node: String,
+    /// Where SSH has reached it.
+    pub(super) address: String,
+    /// Its clock minus that of this machine, in seconds.
+    pub(super) skew: i64,
+    /// By `FUNCTION ARGUMENT`.
+    pub(super) answers: BTreeMap<String, String>,
+    #[serde(skip)]
+    open: RefCell<BTreeSet<Question>>,
+}
+
+/// What a path leads to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Entry {
+    Missing,
+    Empty,
+    File,
+    Program,
+    Folder,
+    Other,
+}
+
+/// The result of a command on the node.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Outcome<'a> {
+    pub code: i32,
+    pub text: &'a str,
+}
+
+impl Reading {
+    pub(super) fn new(node: &str, address: &str) -> Self {
+        Self {
+            node: node.to_owned(),
+            address: address.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn add(&mut self, output: &[u8]) {
+        for section in sections(output) {
+            let text: String = String::from_utf8_lossy(section.content).into_owned();
+            self.answers.insert(format!("{} {}", section.kind, section.name), text);
+        }
+    }
+
+    pub(super) fn take_open(&self) -> BTreeSet<Question> {
+        self.open.take()
+    }
+
+    pub(super) fn ask(&self, function: &'static str, argument: &str) -> Option<&str> {
+        let answer: Option<&String> = self.answers.get(&format!("{function} {argument}"));
+        if answer.is_none() && !argument.contains(['\n', '\0']) {
+            self.open.borrow_mut().insert((function, argument.to_owned()));
+        }
+        answer.map(String::as_str)
+    }
+
+    /// Also nothing if the node lacks the tool.
+    pub(super) fn outcome(&self, function: &'static str, argument: &str) -> Option<Outcome<'_>> {
+        let (text, code) = self.ask(function, argument)?.rsplit_once('\n')?;
+        Some(Outcome {
+            code: code.parse().ok()?,
+            text: text.trim(),
+        })
+    }
+
+    /// In seconds since 1970.
+    pub(super) fn now(&self) -> i64 {
+        self.ask("clock", "").and_then(seconds).unwrap_or_default()
+    }
+
+    /// The time of the last change, the size, the mode and the type.
+    fn status(&self, path: &str) -> Option<&str> {
+        let of_file: Option<&str> = self.answers.get(&format!("file {path}")).map(String::as_str);
+        of_file.or_else(|| self.ask("path", path))?.split('\n').next()
+    }
+
+    pub(super) fn entry(&self, path: &str) -> Option<Entry> {
+        Some(match Vec::from_iter(self.status(path)?.splitn(4, ' '))[..] {
+            [_, _, _, "regular empty file"] => Entry::Empty,
+            [_, _, mode, "regular file"] if mode.contains(['1', '3', '5', '7']) => Entry::Program,
+            [_, _, _, "regular file"] => Entry::File,
+            [_, _, _, "directory"] => Entry::Folder,
+            [_, _, _, _] => Entry::Other,
+            _ => Entry::Missing,
+        })
+    }
+
+    pub(super) fn has(&self, path: &str) -> bool {
+        self.entry(path).is_some_and(|entry| entry.defect().is_none())
+    }
+
+    /// When it was written or moved.
+    pub(super) fn changed(&self, path: &str) -> Option<i64> {
+        seconds(self.status(path)?.split(' ').next()?)
+    }
+
+    /// Empty if it is missing.
+    pub(super) fn file(&self, path: &str) -> Option<&str> {
+        Some(self.ask("file", path)?.split_once('\n').unwrap_or_default().1)
+    }
+
+    pub(super) fn folder(&self, path: &str) -> impl Iterator<Item = &str> + use<'_> {
+        self.ask("folder", path).unwrap_or_default().lines()
+    }
+}
+
+impl Entry {
+    /// It follows the path.
+    pub fn defect(self) -> Option<&'static str> {
+        match self {
+            Self::Missing => Some("does not exist"),
+            Self::Empty => Some("is empty"),
+            Self::File | Self::Program | Self::Folder | Self::Other => None,
+        }
+    }
+}
+
+/// A time of a node. The narrow type keeps all differences in range.
+pub(super) fn seconds(text: &str) -> Option<i64> {
+    text.parse::<u32>().ok().map(i64::from)
+}

@@ -1,0 +1,41 @@
+# Repairs a node. The input has a function and its argument. Each function can run again after it was interrupted.
+
+# The next reading shows why a unit does not start. The diagnosis has judged its files, so systemd has to use them.
+start_unit() {
+	! systemctl show -p NeedDaemonReload "$1" | grep -q =yes || systemctl daemon-reload
+	systemctl reset-failed "$1.*"
+	timeout 100 systemctl restart "$1" || :
+}
+
+enable_unit() { systemctl enable "$1"; }
+resume() { kill -CONT "$1"; }
+swap_off() { swapoff -a; }
+
+restore_ca() {
+	cd /etc/kubernetes && mkdir -p pki || exit
+	[ -s pki/ca.crt ] || sed -n 's/^ *certificate-authority-data: *//p' kubelet.conf | base64 -d >pki/ca.crt
+}
+
+# The kubelet creates its own key, and the controller manager signs the request. Without a certificate, the old files return.
+bootstrap() { # a kubeconfig with a token
+	certificate=/var/lib/kubelet/pki/kubelet-client-current.pem
+	files="/etc/kubernetes/kubelet.conf $certificate" suffix=$(date -u +%Y%m%dT%H%M%SZ)
+	umask 077
+	cd /etc/kubernetes && mkdir -p kubectl-upkeep || exit
+	for file in $files; do [ ! -e "$file" ] || cp -pL "$file" "kubectl-upkeep/${file##*/}.$suffix" || exit; done
+	to_the_end
+	trap 'rm -f bootstrap-kubelet.conf' EXIT
+	printf '%s\n' "$1" >bootstrap-kubelet.conf && systemctl stop kubelet || exit
+	rm -f kubelet.conf $certificate
+	start_unit kubelet
+	for _ in $(seq 120); do [ -s $certificate ] && return || sleep 0.5; done
+	for file in $files; do cp -p "kubectl-upkeep/${file##*/}.$suffix" "$file" 2>/dev/null; done
+	fail 'the kubelet got no certificate in a minute; "kubectl get csr" shows whether its request waits for approval'
+}
+
+main() {
+	lock_host 5 /run/kubectl-upkeep-host.lock || fail 'a step of another run is still at work'
+	"$@"
+}
+
+with_words main

@@ -1,0 +1,166 @@
+//! Commands that the user pastes. Each edit first keeps a copy in `/root`, where the kubelet reads no manifest.
+
+use super::{
+    case::Case,
+    leads::Difference,
+    parts::Part,
+    settings::{HIDDEN, Setting, is_slip},
+};
+use crate::ui::{command, given_flags, quoted};
+
+pub(super) fn on_node(node: &str, line: &str) -> String {
+    format!("on node {node}, as root: '{line}'")
+}
+
+/// A command of a plugin that reaches nodes as this run does.
+pub(super) fn plugin(program: &str, words: &[&str]) -> String {
+    let flags: Vec<String> = given_flags(&["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"]);
+    let words = words
+        .iter()
+        .copied()
+        .chain(["--sudo"])
+        .chain(flags.iter().map(String::as_str));
+    format!("'{}'", command(program, words))
+}
+
+/// `kubectl evacuate --repair` for a node, in quotes.
+pub fn repair_command(node: &str) -> String {
+    plugin("kubectl evacuate", &[&format!("node/{node}"), "--repair"])
+}
+
+/// Whether it needs no escape between double quotes or in a replacement of sed.
+pub(super) fn is_plain(text: &str) -> bool {
+    !text.contains(HIDDEN)
+        && text
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || " -_.,/:=@+*".contains(c))
+}
+
+/// The command, and what makes the part use its result. A new kubelet starts a static pod without a pause.
+pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
+    let unit: &str = match case.part {
+        Part::Unit(name) => name,
+        Part::Pod(_) if line.contains(&case.part.manifest()) => return on_node(&case.own.node, line),
+        Part::Pod(_) => {
+            let line: String = format!(
+                "{line} && {{ pkill -x {}; systemctl restart kubelet; }}",
+                case.part.program()
+            );
+            return on_node(&case.own.node, &line);
+        }
+    };
+    let has_limit: bool = unit != "kubelet";
+    let reset: String = if has_limit {
+        format!("systemctl reset-failed {unit}.\\*; ")
+    } else {
+        String::new()
+    };
+    let reload: &str = if line.contains("/systemd/") {
+        "systemctl daemon-reload && "
+    } else {
+        ""
+    };
+    on_node(
+        &case.own.node,
+        &format!("{reset}{line} && {reload}systemctl restart {unit}"),
+    )
+}
+
+fn with_copy(case: &Case<'_>, file: &str, program: &str) -> String {
+    let copy: String = quoted(&format!("/root/{}", file.rsplit('/').next().unwrap_or_default()));
+    then_restart(
+        case,
+        &format!("f={}; cp -p $f {copy}.$(date +%s) && {program} $f", quoted(file)),
+    )
+}
+
+pub(super) fn sed(case: &Case<'_>, file: &str, script: &str) -> String {
+    with_copy(case, file, &format!("sed -i \"{script}\""))
+}
+
+pub(super) fn editor(case: &Case<'_>, file: &str, line: usize) -> String {
+    with_copy(case, file, &format!("${{EDITOR:-vi}} +{line}"))
+}
+
+/// Replaces a part of a setting.
+pub(super) fn replace(case: &Case<'_>, setting: &Setting, old: &str, new: &str) -> String {
+    // The same text can be earlier in the line.
+    let (old, new): (&str, String) = match setting.text.rsplit_once(old).filter(|_| is_plain(&setting.text)) {
+        Some((before, after)) => (&setting.text, format!("{before}{new}{after}")),
+        None => (old, new.to_owned()),
+    };
+    if old.is_empty() || !is_plain(old) || !is_plain(&new) {
+        return editor(case, &setting.file, setting.line);
+    }
+    sed(
+        case,
+        &setting.file,
+        &format!("{}s|{}|{new}|", setting.line, old.replace('*', "[*]")),
+    )
+}
+
+pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
+    let in_line = case
+        .settings
+        .iter()
+        .filter(|other| other.file == setting.file && other.line == setting.line);
+    let is_whole_line: bool = in_line.count() == 1 && !setting.file.ends_with(".json");
+    match setting.is_flag() {
+        true if !case.part.is_pod() => replace(case, setting, &setting.text, ""),
+        is_flag if is_whole_line && (is_flag || !setting.value.is_empty()) => {
+            sed(case, &setting.file, &format!("{}d", setting.line))
+        }
+        _ => editor(case, &setting.file, setting.line),
+    }
+}
+
+/// Gives the file what the reference has.
+pub(super) fn align(case: &Case<'_>, difference: &Difference) -> String {
+    match (&difference.own, &difference.usual) {
+        (Some(own), Some(usual)) if own.key != usual.key => replace(case, own, &own.key, &usual.key),
+        (Some(own), Some(usual)) => replace(case, own, &own.value, &usual.value),
+        (Some(own), None) => remove(case, own),
+        (None, usual) => editor(case, &difference.file, usual.as_ref().map_or(1, |usual| usual.line)),
+    }
+}
+
+/// The edit that a reference suggests for a wrong setting.
+pub(super) fn by_reference(case: &Case<'_>, setting: &Setting) -> Option<String> {
+    let difference: &Difference = case
+        .differences()
+        .iter()
+        .find(|one| one.own.as_ref() == Some(setting))?;
+    Some(match &difference.usual {
+        Some(_) => format!("to set it as {} has it, {}", difference.source, align(case, difference)),
+        None => format!(
+            "{} lacks it; to remove it, {}",
+            difference.source,
+            align(case, difference)
+        ),
+    })
+}
+
+/// The same, else an editor at its line.
+pub(super) fn correct(case: &Case<'_>, setting: &Setting) -> String {
+    by_reference(case, setting).unwrap_or_else(|| format!("to edit it, {}", editor(case, &setting.file, setting.line)))
+}
+
+/// An existing path of which this one can be a slip.
+pub(super) fn similar_path(case: &Case<'_>, path: &str) -> Option<String> {
+    let ends = path
+        .match_indices('/')
+        .map(|(at, _)| at)
+        .skip(1)
+        .chain([path.len()])
+        .take(12);
+    let mut candidates: Vec<String> = Vec::new();
+    for end in ends {
+        let (folder, name) = path[..end].rsplit_once('/')?;
+        let similar = case.own.folder(folder).filter(|other| is_slip(name, other)).take(5);
+        candidates.extend(similar.map(|other| format!("{folder}/{other}{}", &path[end..])));
+    }
+    candidates.retain(|candidate| case.own.has(candidate));
+    candidates
+        .into_iter()
+        .min_by_key(|candidate| strsim::osa_distance(candidate, path))
+}

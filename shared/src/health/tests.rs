@@ -1,0 +1,193 @@
+//! Readings that nodes of the drills have given, and variants of them.
+
+use std::fs;
+
+use regex_lite::Regex;
+
+use super::{causes::messages, parts::CONFIG, settings::parse, *};
+
+struct Recorded {
+    own: Reading,
+    others: Vec<Reading>,
+}
+
+impl Recorded {
+    fn open(name: &str) -> Self {
+        let text: String = fs::read_to_string(format!("../tests/readings/{name}.json")).unwrap();
+        let (own, others) = serde_json::from_str(&text).unwrap();
+        Self { own, others }
+    }
+
+    fn set(mut self, question: &str, answer: &str) -> Self {
+        self.own.answers.insert(question.to_owned(), answer.to_owned());
+        self
+    }
+
+    fn replace(self, question: &str, old: &str, new: &str) -> Self {
+        let answer: String = self.own.answers[question].replace(old, new);
+        assert_ne!(answer, self.own.answers[question]);
+        self.set(question, &answer)
+    }
+
+    fn diagnose(&self) -> Diagnosis {
+        Diagnosis::of(&self.own, &self.others, &View::default())
+    }
+
+    fn fault(&self) -> Fault {
+        self.diagnose().fault.unwrap()
+    }
+
+    fn stopped(self) -> Self {
+        self.replace("unit kubelet", "ActiveState=active", "ActiveState=inactive")
+    }
+}
+
+#[test]
+fn a_difference_on_a_working_node_is_no_fault() {
+    let edited = Recorded::open("control-plane").replace(&format!("file {CONFIG}"), "\nkind:", "\nmaxPods: 7\nkind:");
+    assert_eq!(edited.diagnose().fault, None);
+    assert!(
+        edited
+            .own
+            .take_open()
+            .iter()
+            .all(|(function, _)| !["journal", "log"].contains(function))
+    );
+}
+
+#[test]
+fn an_unread_node_is_not_healthy() {
+    assert!(
+        Diagnosis::of(&Reading::default(), &[], &View::default())
+            .unread
+            .is_some()
+    );
+}
+
+#[test]
+fn a_stopped_kubelet_starts_only_if_it_can() {
+    let stopped = || Recorded::open("control-plane").stopped();
+    assert_eq!(stopped().fault().repair, Some(Repair::Start("kubelet".to_owned())));
+    for (question, answer, cause) in [
+        (
+            "disk /var/lib/kubelet",
+            "4096 9000000 0 500 400 rw /var",
+            "the disk at /var is full",
+        ),
+        (
+            "disk /var/lib/kubelet",
+            "4096 9000000 800000 500 0 rw /var",
+            "0 of 500 inodes",
+        ),
+        ("disk /var/lib/kubelet", "4096 9000000 800000 0 0 ro /", "is read-only"),
+        ("kernel meminfo", "MemAvailable: 9000 kB", "of memory"),
+        ("path /usr/bin/kubelet", "1 9 644 regular file", "is not executable"),
+        (
+            "listeners ",
+            r#"LISTEN 0 9 *:10250 *:* users:(("k3s",pid=7,fd=3))"#,
+            "k3s (process 7)",
+        ),
+        (
+            "file /var/lib/kubelet/config.yaml",
+            "1 9 644 regular file\na: 1\n b: 2",
+            "is not valid YAML",
+        ),
+    ] {
+        let fault: Fault = stopped().set(question, answer).fault();
+        assert!(
+            fault.summary.contains(cause) && fault.needs_user() && !fault.ends_with_join,
+            "{fault:?}"
+        );
+    }
+}
+
+#[test]
+fn a_wrong_clock_is_no_reason_for_a_new_certificate() {
+    let mut later = Recorded::open("control-plane").stopped();
+    let ahead: i64 = 400 * 86_400;
+    let clock: String = (later.own.now() + ahead).to_string();
+    later = later.set("clock ", &clock);
+    assert_eq!(later.fault().id, "expired-certificate");
+    later.own.skew = ahead;
+    assert_eq!(later.fault().id, "clock");
+}
+
+#[test]
+fn an_error_names_its_setting_until_the_file_changes() {
+    let crashed = Recorded::open("invalid-setting");
+    let fault: Fault = crashed.fault();
+    assert!(
+        fault.needs_user() && fault.evidence[0].contains("mode: Webhok"),
+        "{fault:?}"
+    );
+    assert!(fault.hint.contains("|mode: Webhok|mode: Webhook|"), "{fault:?}");
+
+    let [then, now] = [crashed.own.changed(CONFIG).unwrap(), crashed.own.now() + 1].map(|time| time.to_string());
+    let fault: Fault = crashed.replace(&format!("file {CONFIG}"), &then, &now).fault();
+    assert_eq!((fault.outlook, fault.evidence.len()), (Outlook::Settles, 0));
+}
+
+#[test]
+fn a_cut_answer_causes_no_panic() {
+    let questions: Vec<String> = Recorded::open("invalid-setting").own.answers.into_keys().collect();
+    for question in questions {
+        let mut cut = Recorded::open("invalid-setting");
+        let answer: &mut String = cut.own.answers.get_mut(&question).unwrap();
+        *answer = answer.chars().take(answer.len() / 2).collect();
+        let diagnosis: Diagnosis = cut.diagnose();
+        assert!(diagnosis.fault.is_some() || diagnosis.unread.is_some(), "{question}");
+    }
+}
+
+#[test]
+fn each_example_matches_its_own_message_first() {
+    let all: Vec<messages::Message> = serde_yaml::from_str(include_str!("causes/messages.yaml")).unwrap();
+    for message in &all {
+        let first = all
+            .iter()
+            .find(|other| Regex::new(&other.pattern).unwrap().is_match(&message.example));
+        assert_eq!(first.map(|first| &first.id), Some(&message.id));
+        assert!(message.source.starts_with("https://"));
+    }
+}
+
+#[test]
+fn each_format_gives_its_settings() {
+    for (text, key, value) in [
+        (r#"ARGS="--v=2 --node-ip 10.0.0.1""#, "--node-ip", "10.0.0.1"),
+        ("ExecStart=/usr/bin/kubelet $ARGS\r\n", "ExecStart", "/usr/bin/kubelet"),
+        ("  - mountPath: '/a' # note\n# mountPath: /b", "mountPath", "/a"),
+        ("    - \"--gates=A=true,B=false\"", "--gates", "A=true,B=false"),
+        (r#"{"a": 1, "data-root": "/srv"}"#, "data-root", "/srv"),
+        (r#"disabled_plugins = ["cri"]"#, "disabled_plugins", "cri"),
+    ] {
+        assert_eq!(settings::last(parse("file", text), key).unwrap().value, value, "{text}");
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn secrets_stay_on_the_node() {
+    let lines: [&str; 8] = [
+        "token: 'hush hush'",
+        r#"  password = "hush hush""#,
+        r#"  auth = "hush""#,
+        r#"Environment="HTTPS_PROXY=http://me:hush@proxy:3128" AWS_SECRET_ACCESS_KEY=hush"#,
+        "      value: hush",
+        &format!("client-key-dta: {}", "hush".repeat(40)),
+        "-----BEGIN EC PRIVATE KEY-----\nhush\n-----END EC PRIVATE KEY-----",
+        "- --client-cert-auth=true",
+    ];
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&file, lines.join("\n")).unwrap();
+    let path: &str = file.path().to_str().unwrap();
+    let mut sh = assert_cmd::Command::new("sh");
+    sh.env("LC_ALL", "C")
+        .args(["-c", &gather::READ.text()])
+        .write_stdin(format!("1\nfile {path}\n"));
+    let mut reading = Reading::default();
+    reading.add(&sh.output().unwrap().stdout);
+    let content: &str = reading.file(path).unwrap();
+    assert!(!content.contains("hush"), "{content}");
+    assert_eq!(content.lines().nth(9), Some(lines[7]));
+}

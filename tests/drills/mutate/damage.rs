@@ -1,0 +1,197 @@
+//! Chooses a damage from the services, files and ports of a node.
+
+use crate::{
+    nodes::repair::{FILL_DISK, FREE_DISK},
+    site::Site,
+};
+
+/// Prints `OWNER FILE` for the files of each service and static pod, and for those that they name.
+const FILES: &str = r#"named() { grep -hoE '/(etc|var/lib)/[A-Za-z0-9_./-]+' "$@" | xargs -r ls -d 2>/dev/null || :; }
+list() { owner=$1; shift; for file in "$@" $(named "$@") $(named -s /dev/null $(named "$@")); do [ ! -f $file ] || echo $owner $file; done; }
+{ for unit in kubelet $(command -v dockerd >/dev/null && echo docker || echo containerd); do
+    list $unit $(systemctl show -P FragmentPath -P DropInPaths $unit) $(ls /etc/$unit/* 2>/dev/null)
+done
+for file in $(find /etc/kubernetes/manifests -name '*.yaml'); do list $(basename $file .yaml) $file; done; } | sort -u"#;
+
+/// A cluster with other data, networks or tokens would not return after the undo.
+const IRREVERSIBLE: [&str; 7] = [
+    "/var/lib/etcd",
+    "root = ",
+    "state = ",
+    "cidr",
+    "ip-range",
+    "issuer",
+    "KillMode",
+];
+
+/// SplitMix64.
+pub struct Dice(pub u64);
+
+impl Dice {
+    fn below(&mut self, limit: usize) -> usize {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed: u64 = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let mixed: u64 = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        ((mixed ^ (mixed >> 31)) % limit as u64) as usize
+    }
+
+    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+        all[self.below(all.len())]
+    }
+}
+
+pub struct Damage {
+    /// Commands for root.
+    pub apply: String,
+    pub undo: String,
+    /// The first finding has to contain one of them.
+    pub names: Vec<String>,
+    /// Whether a whole file is lost.
+    pub is_loss: bool,
+}
+
+fn is_pod(owner: &str) -> bool {
+    owner == "etcd" || owner.starts_with("kube-")
+}
+
+fn program(owner: &str) -> String {
+    format!("{:.15}", owner.replace("docker", "dockerd"))
+}
+
+fn stop(owner: &str) -> String {
+    match is_pod(owner) {
+        true => format!("systemctl stop kubelet; pkill -KILL -x {} || :", program(owner)),
+        false => format!("systemctl stop '{owner}.*'"),
+    }
+}
+
+/// The container of the site ends with Docker.
+fn start(owner: &str) -> String {
+    let unit: &str = if is_pod(owner) { "kubelet" } else { owner };
+    let site: &str = if owner == "docker" {
+        "&& docker start site && pgrep -fx '/busybox sleep 99d' >/run/site.pid"
+    } else {
+        ""
+    };
+    format!("systemctl daemon-reload; systemctl reset-failed; timeout 30 systemctl restart {unit} {site} || :")
+}
+
+impl Damage {
+    fn new(apply: String, undo: String, name: String) -> Self {
+        Self {
+            apply,
+            undo,
+            names: vec![name],
+            is_loss: false,
+        }
+    }
+
+    pub fn choose(site: &Site, node: &str, dice: &mut Dice) -> Self {
+        let listed: String = site.sh(node, FILES);
+        let files: Vec<(&str, &str)> = listed.lines().filter_map(|line| line.split_once(' ')).collect();
+        let (owner, file) = dice.pick(&files);
+        match dice.below(12) {
+            0 => Self::new(
+                FILL_DISK.to_owned(),
+                format!("{FREE_DISK}; {}", start("kubelet")),
+                "/run is full".to_owned(),
+            ),
+            1 => {
+                let unit: &str = if is_pod(owner) { "kubelet" } else { owner };
+                Self::new(stop(unit), start(unit), format!("{unit} is stopped"))
+            }
+            2 => {
+                let signal = |name: &str| format!("pkill -{name} -x {} || :", program(owner));
+                Self::new(signal("STOP"), signal("CONT"), owner.to_owned())
+            }
+            3 | 4 => Self::port(site, node, dice),
+            5 | 6 => Self {
+                is_loss: true,
+                ..Self::of_file(
+                    owner,
+                    file,
+                    dice.pick(&["rm $f", ": >$f"]),
+                    file.rsplit('/').next().unwrap().to_owned(),
+                )
+            },
+            _ => Self::slip(site, node, &files, dice),
+        }
+    }
+
+    /// The copy is where no plugin looks. A link keeps its target.
+    fn of_file(owner: &str, file: &str, change: &str, name: String) -> Self {
+        let around = |line: String| format!("f=$(readlink -m {file}); {}; {line}; {}", stop(owner), start(owner));
+        Self::new(
+            around(format!("cp -p $f /opt/drill/original; {change}")),
+            around("cp -p /opt/drill/original $f".to_owned()),
+            name,
+        )
+    }
+
+    /// Changes one character of a name or a value.
+    fn slip(site: &Site, node: &str, files: &[(&str, &str)], dice: &mut Dice) -> Self {
+        loop {
+            let (owner, file) = dice.pick(files);
+            let content: String = site.sh(node, &format!("cat {file}"));
+            let is_setting = |(line, _): &(&str, usize)| {
+                line.contains([':', '='])
+                    && !line.starts_with('#')
+                    && line.len() < 200
+                    && !IRREVERSIBLE.iter().any(|part| line.contains(part))
+            };
+            let lines: Vec<(&str, usize)> = content.lines().zip(1..).filter(is_setting).collect();
+            if lines.is_empty() || content.contains("-----BEGIN") {
+                continue;
+            }
+            let (line, number) = dice.pick(&lines);
+            let (at, old) = dice.pick(&Vec::from_iter(
+                line.char_indices().filter(|(_, c)| c.is_ascii_alphanumeric()),
+            ));
+            let new: &str = match old {
+                '7' => "3",
+                '0'..='9' => "7",
+                _ => "",
+            };
+            let changed: String = format!("{}{new}{}", &line[..at], &line[at + 1..]);
+            eprintln!("\n{file}:{number}: {changed}");
+            let mut damage = Self::of_file(
+                owner,
+                file,
+                &format!("sed -i '{number}s/./{new}/{}' $f", at + 1),
+                format!("{file}:{number}:"),
+            );
+            damage.names.push(format!("line {number}: {}", changed.trim()));
+            return damage;
+        }
+    }
+
+    /// Closes a port that Kubernetes uses there, or gives one to another program.
+    fn port(site: &Site, node: &str, dice: &mut Dice) -> Self {
+        let sockets: String = site.sh(
+            node,
+            r#"ss -Htanp | awk '/"(kubelet|etcd|kube-[acs])/ { split($6, name, "\""); port = $1 == "LISTEN" ? $4 : $5
+                sub(/.*:/, "", port); if (port + 0 < 30000) print $1, name[2], port }' | sort -u"#,
+        );
+        let words: Vec<&str> = dice.pick(&Vec::from_iter(sockets.lines())).split(' ').collect();
+        let (owner, port) = (words[1], words[2]);
+        if words[0] == "LISTEN" {
+            let listen: String =
+                format!("systemd-run -u squatter -p Restart=always socat TCP-LISTEN:{port},fork,reuseaddr /dev/null");
+            return Self::new(
+                format!(
+                    "{}; while ss -Hltn sport {port} | grep .; do sleep 0.1; done; {listen}; {}",
+                    stop(owner),
+                    start(owner)
+                ),
+                format!("systemctl stop squatter; {}; {}", stop(owner), start(owner)),
+                format!("port {port}"),
+            );
+        }
+        let rule: String = format!("OUTPUT -p tcp --dport {port} -j {}", dice.pick(&["DROP", "REJECT"]));
+        Self::new(
+            format!("iptables -I {rule}"),
+            format!("iptables -D {rule}; {}", start("kubelet")),
+            format!("port {port}"),
+        )
+    }
+}

@@ -1,0 +1,84 @@
+//! Breaks one thing that a live node has, and scores the first finding. It shares no list with the plugins.
+
+mod damage;
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+use testsupport::Ran;
+
+use self::damage::{Damage, Dice};
+use crate::site::Site;
+
+/// In seconds: a cluster that starts no pods for so long suffers.
+const TOLERATED: u32 = 40;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Score {
+    Harmless,
+    Repaired,
+    NamedFirst,
+    /// Only a lead names it.
+    Guessed,
+    Unexplained,
+    Wrong,
+    AllClear,
+}
+
+/// `SEED` has one or more numbers.
+pub fn seeds(site: &Site) {
+    let mut scores: BTreeMap<Score, Vec<u64>> = BTreeMap::new();
+    for seed in std::env::var("SEED").unwrap_or("1".to_owned()).split_whitespace() {
+        let seed: u64 = seed.parse().expect("SEED has numbers");
+        let mut dice = Dice(seed);
+        let node: &str = dice.pick(&["cp1", "w1"]);
+        let damage: Damage = Damage::choose(site, node, &mut dice);
+        eprintln!("\nseed {seed} on {node}: {}", damage.apply);
+        site.mark();
+        site.sh(node, &damage.apply);
+        let score: Score = if site.works_within(TOLERATED) {
+            Score::Harmless
+        } else {
+            score(site, node, &damage)
+        };
+        eprintln!("seed {seed}: {score:?}");
+        scores.entry(score).or_default().push(seed);
+        // A repair can have issued a new certificate and key, of which the undo would replace one.
+        if score != Score::Repaired || !damage.is_loss {
+            site.sh(node, &damage.undo);
+        }
+        assert!(site.works_within(180), "the cluster does not return after seed {seed}");
+    }
+    eprintln!("\nscores: {scores:?}");
+    assert_eq!(scores.get(&Score::AllClear), None);
+}
+
+fn score(site: &Site, node: &str, damage: &Damage) -> Score {
+    let (first, repair): (String, Ran) = match node {
+        "cp1" => {
+            let finding: Value = site.etcd("-o json").json()["findings"][0].take();
+            (
+                finding["evidence"].as_str().unwrap_or_default().to_owned(),
+                site.etcd("recover --yes"),
+            )
+        }
+        _ => {
+            let ran: Ran = site.evacuate(&format!("{node} --repair --yes"));
+            let mut lines = ran.stderr.lines().filter(|line| !line.starts_with("waiting"));
+            let summary: String = lines.next().unwrap_or_default().to_owned();
+            (
+                summary + &String::from_iter(lines.take_while(|line| line.starts_with(' '))),
+                ran,
+            )
+        }
+    };
+    let names_it = |text: &str| damage.names.iter().any(|name| text.contains(name));
+    match repair.code {
+        Some(0) if site.works_within(TOLERATED) => Score::Repaired,
+        Some(0) => Score::AllClear,
+        _ if names_it(first.split("a guess:").next().unwrap()) => Score::NamedFirst,
+        _ if names_it(&first) => Score::Guessed,
+        _ if first.contains(", because ") => Score::Wrong,
+        _ => Score::Unexplained,
+    }
+}

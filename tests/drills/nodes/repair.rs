@@ -1,0 +1,182 @@
+//! A worker is NotReady while its machine is on.
+
+use testsupport::Ran;
+
+use super::JOIN;
+use crate::{
+    etcd::faults::{RUNTIME, SWAP},
+    site::{Site, plugins},
+};
+
+const FLAGS: &str = "/var/lib/kubelet/kubeadm-flags.env";
+const CERTIFICATE: &str = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+const REMOVED_FLAG: &str = r#"sed -i 's/"$/ --allow-privileged=true"/' /var/lib/kubelet/kubeadm-flags.env"#;
+
+/// The hosts share the disk of this machine, but each has its own `/run`.
+pub const FILL_DISK: &str = "mount -o remount,size=64m /run; cat /dev/zero >/run/filler || :";
+pub const FREE_DISK: &str = "rm /run/filler; mount -o remount,size=50% /run";
+
+fn repair(site: &Site) -> Ran {
+    site.incident("evacuate NODE --repair --sudo", "w1 --yes")
+}
+
+fn with_restart(site: &Site, fault: &str) {
+    site.sh(
+        "w1",
+        &format!("{fault}\nsystemctl daemon-reload; systemctl restart kubelet"),
+    );
+}
+
+/// The first line that is not one of a wait has the cause.
+#[track_caller]
+fn explains(site: &Site, cause: &str) -> Ran {
+    let ran: Ran = site.evacuate("w1 --repair --yes").expect(4);
+    let first: Option<&str> = ran.stderr.lines().find(|line| !line.starts_with("waiting"));
+    assert!(first.unwrap().contains(cause), "{cause}");
+    assert_eq!(ran.stdout, "");
+    ran
+}
+
+pub fn by_itself(site: &Site) {
+    let pods = || site.admin("kubectl get pods -o jsonpath='{.items[*].metadata.uid}'");
+    let before: String = pods();
+    assert_eq!(
+        repair(site).expect(0).says("has started a new pod").stdout,
+        "node/w1 ready\n"
+    );
+    site.evacuate("w1 --repair --ssh-port=1")
+        .expect(4)
+        .says("Ready is True");
+    site.evacuate("w9 --repair").expect(1).says("no node/w9");
+
+    site.sh("w1", &format!("systemctl disable --now kubelet; {RUNTIME}"));
+    site.evacuate("w1 --repair --dry-run=client")
+        .expect(0)
+        .says("is stopped");
+    site.evacuate("w1 --repair").expect(3).says("--yes");
+    site.broken("services");
+    repair(site).expect(0).says("kubelet enabled").says("kubelet started");
+
+    with_restart(site, SWAP);
+    repair(site)
+        .expect(0)
+        .says("because swap is on")
+        .says("swap turned off");
+    site.sh(
+        "w1",
+        "sed -i 's/failSwapOn: true/failSwapOn: false/' /var/lib/kubelet/config.yaml",
+    );
+
+    let expired: String = site.sh(
+        "cp1",
+        "cd /etc/kubernetes/pki; openssl req -newkey rsa:2048 -nodes -keyout /run/key -subj /O=system:nodes/CN=system:node:w1 |
+            openssl x509 -req -CA ca.crt -CAkey ca.key -days -1; cat /run/key",
+    );
+    with_restart(site, &format!("echo '{expired}' >{CERTIFICATE}"));
+    repair(site).expect(0).says("its client certificate has expired");
+    site.sh(
+        "w1",
+        &format!(
+            "openssl x509 -noout -checkend 86400 <{CERTIFICATE}; test ! -e /etc/kubernetes/bootstrap-kubelet.conf"
+        ),
+    );
+
+    with_restart(site, "rm /etc/kubernetes/kubelet.conf");
+    repair(site).expect(0).says("kubelet.conf does not exist");
+
+    // On the node itself, without a kubeconfig.
+    site.install("w1", plugins().join("kubectl-evacuate"), "kubectl-evacuate");
+    site.sh("w1", "pkill -STOP -x kubelet");
+    site.try_sh("w1", "kubectl evacuate w1 --repair --yes")
+        .expect(0)
+        .says("kubelet resumed")
+        .says("no new pod tests");
+    assert_eq!(pods(), before);
+}
+
+/// Each printed step is pasted.
+pub fn by_hand(site: &Site) {
+    let of_runtime: (&str, &str, &str) = match site.is_old {
+        true => (
+            "sed -i 's/cgroupDriver: .*/cgroupDriver: systemd/' /var/lib/kubelet/config.yaml",
+            "that of Docker is cgroupfs",
+            "config.yaml:",
+        ),
+        false => (
+            r#"sed -i '1a disabled_plugins = ["io.containerd.grpc.v1.cri"]' /etc/containerd/config.toml; systemctl restart containerd"#,
+            "its CRI plugin is disabled",
+            "config.toml:2:",
+        ),
+    };
+    for (fault, cause, place) in [
+        (
+            REMOVED_FLAG,
+            "does not know a flag",
+            "kubeadm-flags.env:1: --allow-privileged=true",
+        ),
+        of_runtime,
+        (
+            "sed -i s,=/usr/bin/kubelet,=/opt/kubelet, $(systemctl show -P DropInPaths kubelet)",
+            "/opt/kubelet does not exist",
+            "10-kubeadm.conf:",
+        ),
+        (
+            "sed -i s/:6443/:6553/ /etc/kubernetes/kubelet.conf",
+            "port 6443, not 6553",
+            "kubelet.conf:5:",
+        ),
+        (
+            "iptables -A OUTPUT -p tcp --dport 6443 -j REJECT",
+            "firewall of node w1",
+            "-A OUTPUT",
+        ),
+        (
+            "ip route add blackhole 10.77.0.11",
+            "no route to 10.77.0.11",
+            "blackhole",
+        ),
+        (
+            "rm /var/lib/kubelet/config.yaml",
+            "config.yaml does not exist",
+            "--config=",
+        ),
+    ] {
+        with_restart(site, fault);
+        site.follow_hint("w1", explains(site, cause).says(place));
+        site.evacuate("w1 --repair").expect(0);
+    }
+    site.sh("cp1", "iptables -I INPUT -s 10.77.0.21 -p tcp --dport 6443 -j DROP");
+    site.follow_hint("cp1", &explains(site, "firewall of node cp1"));
+    site.sh("w1", FILL_DISK);
+    site.follow_hint("w1", explains(site, "the disk at /run is full").says("/run/filler"));
+    site.sh("w1", FREE_DISK);
+    repair(site).expect(0);
+}
+
+/// `--rejoin` refuses first. After a join that was forced and has failed, it keeps the correction of the user.
+pub fn rejoin(site: &Site) {
+    site.sh("w1", &format!("{REMOVED_FLAG}; systemctl stop kubelet"));
+    site.wait_silent("w1");
+    let doctor: Ran = site.run("cni-purge doctor --sudo").expect(1);
+    assert!(doctor.stdout.starts_with("CRIT C37"));
+    site.paste(&doctor.hint("kubectl evacuate"))
+        .expect(4)
+        .says("--allow-privileged");
+    let refused: Ran = site.evacuate(&format!("w1 --rejoin {JOIN}")).expect(3);
+    assert_eq!(refused.says("would not help").says("--allow-privileged").stdout, "");
+
+    // kubeadm itself would wait minutes for the kubelet.
+    site.sh(
+        "w1",
+        "systemd-run sh -c 'until test -e /var/lib/kubelet/*.carried; do sleep 0.5; done; pkill -x kubeadm'",
+    );
+    let failed: Ran = site.evacuate(&format!("w1 --rejoin {JOIN},Diagnosis")).expect(4);
+    site.follow_hint(
+        "w1",
+        failed
+            .says("keeps its flags --allow-privileged=true")
+            .says("does not know a flag"),
+    );
+    site.evacuate(&format!("w1 --rejoin {JOIN}")).expect(0);
+    assert!(!site.sh("w1", &format!("cat {FLAGS}")).contains("allow-privileged"));
+}
