@@ -165,6 +165,8 @@ pub fn rejoin(site: &Site) {
     let refused: Ran = site.evacuate(&format!("w1 --rejoin {JOIN}")).expect(3);
     assert_eq!(refused.says("would not help").says("--allow-privileged").stdout, "");
 
+    // Their budget allows no eviction while two of them are not Ready.
+    site.admin("kubectl delete pods --field-selector=spec.nodeName=w1 --wait=false");
     // kubeadm itself would wait minutes for the kubelet.
     site.sh(
         "w1",
