@@ -13,7 +13,7 @@ join() { # name, files
 		sed -n '/r#"/,/^"#/p' shared/src/ssh/sections.rs | sed 's/.*r#"//; $d'
 		# shared/src/machine/cri.rs generates the real one.
 		echo "cri_request() { method='' request=''; }"
-		cat shared/src/machine/{common,runtime}.sh "${@:2}"
+		cat shared/src/machine/{common,runtime}.sh shared/src/images/images.sh "${@:2}"
 	} >"$joined/$1.sh"
 }
 

@@ -14,6 +14,7 @@ pub mod endpoint;
 pub mod error;
 pub mod finding;
 pub mod health;
+pub mod images;
 pub mod input;
 pub mod lock;
 pub mod machine;

@@ -6,6 +6,8 @@
 # It repeats each check until it holds, or the time is over. WITHOUT names what an operation was meant to take away: a node, or
 # `network`. A failure begins with the name of its check.
 #
+# `starts` is a quick form of the checks up to `pods`. It leaves the pods that do not start, as a user would see them.
+#
 # Three names record what the checks compare with: `remember` once for a cluster, `begin` before each drill, and `mark` just
 # before a fault. The records are in $BED/judge, which no host can change.
 set -uo pipefail
@@ -79,6 +81,12 @@ hold() { # check, the latest second
 		sleep 1
 	done
 }
+
+if [ "$checks" = starts ]; then
+	for check in etcd api pods nodes; do hold $check "$seconds"; done
+	kubectl delete daemonset,service -l judge >/dev/null
+	exit
+fi
 
 trap '[ -z "${has_pods:-}" ] || kubectl delete daemonset,service -l judge >/dev/null' EXIT
 for check in $checks; do

@@ -225,7 +225,7 @@
   levels: WARN, CRIT
   meaning: >-
     With `--sudo`: the first broken link of a kubeadm node. That is its host, its runtime, its kubelet, a static pod, its way to
-    the API server, or its Node. The verdict stays that of etcd. WARN if the node cannot be examined.
+    the API server, or its Node. The verdict stays that of etcd. WARN if it only starts no new pod, or cannot be examined.
   fix: >-
     Run `kubectl etcd-status recover --sudo`. It rewrites no setting: for a wrong one, run the command in the hint first.
   sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]

@@ -44,6 +44,14 @@ impl Holder {
         }
     }
 
+    /// Whether etcd or an API server listens there, or the ports are unread.
+    pub fn may_serve_control_plane(&self) -> bool {
+        self.listeners.is_empty()
+            || ["\"etcd\"", "\"kube-apiserver\""]
+                .iter()
+                .any(|name| self.listeners.contains(name))
+    }
+
     /// Nothing if the machine lacks the address. Each machine has those of the loopback, and with IPVS those of Services.
     pub(super) fn held(&self, address: &str, port: u16) -> Option<Held> {
         self.addresses.lines().find_map(|line| {

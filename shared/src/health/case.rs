@@ -15,7 +15,7 @@ pub(super) struct Case<'a> {
     pub own: &'a Reading,
     pub others: &'a [Reading],
     pub symptom: &'a Symptom,
-    /// That of the symptom.
+    /// Whose settings are examined. At first, that of the symptom.
     pub part: Part,
     pub settings: Vec<Setting>,
     errors: OnceCell<Vec<String>>,
@@ -32,6 +32,17 @@ impl<'a> Case<'a> {
             settings: own.settings(symptom.part),
             errors: OnceCell::new(),
             differences: OnceCell::new(),
+        }
+    }
+
+    /// The same symptom, with the settings of another part.
+    pub fn about(&self, part: Part) -> Self {
+        Self {
+            part,
+            settings: self.own.settings(part),
+            errors: OnceCell::new(),
+            differences: OnceCell::new(),
+            ..*self
         }
     }
 

@@ -1,19 +1,18 @@
 //! The first link of a node that does not work. What fails after it is its effect.
 
-use jiff::Timestamp;
 use serde_json::Value;
 
 use super::{
     Depth, Link, Reading, View,
-    causes::host::failed_disk,
+    causes::disk::failed_disk,
+    logs,
+    objects::{condition, has_stale_lease, node_object, pending_since},
     parts::{API_SERVER, CONTROLLERS, ETCD, KUBELET, Part},
     system::Failure,
 };
 
 /// In seconds. A unit that exits at once is active for a moment at each try.
 const BRIEFLY: i64 = 4;
-/// In seconds. A kubelet renews its Lease every 10.
-const HEARTBEAT: i64 = 25;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum State {
@@ -32,7 +31,8 @@ pub(super) enum State {
     Rejected,
     /// The kubelet renews no Lease.
     NotReporting,
-    /// A condition of the Node, or a pod that does not start.
+    DiskPressure,
+    /// Another condition of the Node, or a pod that does not start.
     Unfit,
 }
 
@@ -102,7 +102,7 @@ pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
         })
         .or_else(|| node(own, view))
         .or_else(|| failed_disk(own).map(|_| Symptom::new(Link::Host, KUBELET, State::Unfit, "cannot start pods")))
-        .or_else(|| new_pod(*runtimes.last()?, view.pod_failure.as_ref()?))
+        .or_else(|| new_pod(*runtimes.last()?, &pod_failure(own, view)?))
         .or_else(|| from_outside(own, view.unreached.as_ref()?))
 }
 
@@ -175,40 +175,6 @@ fn access(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
     Some(symptom(State::Rejected, "cannot log in to the API server").saying(&login.text.replace('\n', " ")))
 }
 
-/// An object as the kubelet reads it.
-pub(super) fn object(own: &Reading, path: &str) -> Option<Value> {
-    let kubeconfig: String = own
-        .kubeconfig(KUBELET)
-        .unwrap_or_else(|| super::parts::KUBECONFIG.to_owned());
-    if let Some(server) = own.server(KUBELET) {
-        own.request(&format!("{}/livez", server.value))?.ok()?;
-    }
-    let answer = own.outcome("api", &format!("{path} {kubeconfig}"))?;
-    serde_json::from_str(answer.text.lines().last()?).ok()
-}
-
-pub(super) fn node_object(own: &Reading, view: &View) -> Option<Value> {
-    view.node
-        .clone()
-        .or_else(|| object(own, &format!("/api/v1/nodes/{}", own.registered_name()?)))
-}
-
-pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
-    node["status"]["conditions"]
-        .as_array()?
-        .iter()
-        .find(|condition| condition["type"] == kind)
-}
-
-/// A node stays Ready for a while after its kubelet has stopped reporting. Its Lease shows that earlier.
-fn has_stale_lease(own: &Reading) -> Option<bool> {
-    let leases: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
-    let lease: Value = object(own, &format!("{leases}/{}", own.registered_name()?))?;
-    let renewed: Timestamp = lease["spec"]["renewTime"].as_str()?.parse().ok()?;
-    let allowed: i64 = HEARTBEAT.max(lease["spec"]["leaseDurationSeconds"].as_i64()? / 2);
-    Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))
-}
-
 fn node(own: &Reading, view: &View) -> Option<Symptom> {
     let silent = || Symptom::new(Link::Node, KUBELET, State::NotReporting, "runs, but does not report");
     if has_stale_lease(own) == Some(true) {
@@ -225,12 +191,24 @@ fn node(own: &Reading, view: &View) -> Option<Symptom> {
         .into_iter()
         .find(is_true)
     {
+        Some(pressure @ "DiskPressure") => Some(Symptom {
+            state: State::DiskPressure,
+            ..unfit(Link::Host, pressure)
+        }),
         Some(pressure) => Some(unfit(Link::Host, pressure)),
         None if is_true(&"Ready") => None,
         None if message.contains("NetworkReady=false") => {
             Some(unfit(Link::PodNetwork, "that it has no pod network").saying(message))
         }
         None => Some(unfit(Link::Node, "NotReady").saying(message)),
+    }
+}
+
+/// A test pod is the better evidence, because the pod of a tenant can fail for its own reasons.
+fn pod_failure(own: &Reading, view: &View) -> Option<String> {
+    match &view.pod_failure {
+        None if !view.tests_pod => logs::failed_sandbox(own, pending_since(own)?),
+        failure => failure.clone(),
     }
 }
 

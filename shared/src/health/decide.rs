@@ -8,7 +8,8 @@ use super::{
     causes::{self, Cause},
     chain::{self, State, Symptom},
     leads, logs,
-    parts::{ETCD, KUBELET, Part},
+    objects::{condition, node_object},
+    parts::{API_SERVER, ETCD, KUBELET, Part},
     steps::{align, on_node, plugin},
 };
 
@@ -36,6 +37,8 @@ pub struct View {
     pub depth: Depth,
     /// Its Node. Without it, the node asks the API server itself.
     pub node: Option<Value>,
+    /// Whether the caller starts a pod there if no link is broken.
+    pub tests_pod: bool,
     /// Why a new pod has not started there.
     pub pod_failure: Option<String>,
     /// The server in the kubeconfig of the user, if it does not answer.
@@ -80,10 +83,15 @@ impl Diagnosis {
                 .map(|part| part.name().to_owned())
                 .collect()
         };
-        let fault: Option<Fault> =
-            chain::first(own, view).map(|symptom| explain(&Case::new(own, others, &symptom), view));
-        let lacks_node: bool = fault.is_none() && view.depth == Depth::Whole && chain::node_object(own, view).is_none();
+        let fault: Option<Fault> = chain::first(own, view)
+            .map(|symptom| explain(&Case::new(own, others, &symptom), view))
+            .filter(is_on_node);
         Self {
+            unread: if fault.is_none() && view.depth == Depth::Whole {
+                unread(own, view)
+            } else {
+                None
+            },
             fault,
             stopped: names(&|part| {
                 chain::unit(own, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
@@ -92,9 +100,25 @@ impl Diagnosis {
             swap: own.swap(),
             has_etcd: own.has(&ETCD.manifest()),
             runs_etcd: own.process(ETCD).is_some(),
-            unread: lacks_node.then_some("its Node is deleted, or cannot be read"),
         }
     }
+}
+
+/// If only the user does not reach an API server, the cause can be anywhere on the way.
+fn is_on_node(fault: &Fault) -> bool {
+    fault.link != Link::Access || fault.component != API_SERVER.name() || fault.needs_user()
+}
+
+fn unread(own: &Reading, view: &View) -> Option<&'static str> {
+    let lacks = |tool: &str| own.ask("program", tool) == Some("");
+    // A new pod proves all links of a worker.
+    let has_other_proof: bool = view.tests_pod && own.static_pods().is_empty();
+    if !has_other_proof && (lacks("curl") || lacks("kubectl")) {
+        return Some("it lacks curl or kubectl, which test its probes and its login");
+    }
+    node_object(own, view)
+        .is_none()
+        .then_some("its Node is deleted, or cannot be read")
 }
 
 /// A socket or another service can start a runtime.
@@ -149,7 +173,13 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
 fn unexplained(case: &Case<'_>, view: &View) -> Fault {
     let Symptom { link, text, .. } = case.symptom;
     let outlook: Outlook = outlook(case);
-    let differences = case.differences().iter().take(2).map(|difference| difference.text());
+    let changed: Case<'_> = case.about(leads::changed_last(case));
+    let suspect: &Case<'_> = if changed.differences().is_empty() {
+        case
+    } else {
+        &changed
+    };
+    let differences = suspect.differences().iter().take(2).map(|difference| difference.text());
     Fault {
         link: *link,
         component: case.part.name(),
@@ -164,9 +194,9 @@ fn unexplained(case: &Case<'_>, view: &View) -> Fault {
             .collect(),
         leads: differences
             .chain(leads::other_version(case))
-            .chain(leads::latest_change(case))
+            .chain(leads::latest_change(&changed))
             .collect(),
-        hint: next_step(case),
+        hint: next_step(suspect),
         outlook,
         repair: restart(case, view, outlook),
         ends_with_join: *link > Link::Kubelet,
@@ -217,8 +247,8 @@ fn outlook(case: &Case<'_>) -> Outlook {
 fn restart(case: &Case<'_>, view: &View, outlook: Outlook) -> Option<Repair> {
     let own: &Reading = case.own;
     let is_ready = || {
-        chain::node_object(own, view)
-            .is_some_and(|node| chain::condition(&node, "Ready").is_some_and(|ready| ready["status"] == "True"))
+        node_object(own, view)
+            .is_some_and(|node| condition(&node, "Ready").is_some_and(|ready| ready["status"] == "True"))
     };
     let unit: Part = match (case.part, &case.symptom.state) {
         (Part::Unit(name), State::Down) => {

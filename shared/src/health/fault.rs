@@ -6,6 +6,7 @@ use super::Repair;
 use crate::{
     Error,
     finding::{Finding, Level},
+    ui::{Ui, escape},
 };
 
 /// In the order in which they depend on each other.
@@ -94,6 +95,13 @@ impl Fault {
     pub fn text(&self) -> String {
         self.details()
             .fold(self.summary.clone(), |text, line| format!("{text}; {line}"))
+    }
+
+    /// Prints the summary, and the details below it.
+    pub fn show(&self, ui: &Ui, node: &str) {
+        ui.paragraph(&escape(&format!("node/{node}: {}", self.summary)));
+        self.details()
+            .for_each(|line| ui.paragraph(&format!("  {}", escape(&line))));
     }
 
     /// Adds the summary, the details and the hint to an error.

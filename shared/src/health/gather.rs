@@ -17,19 +17,29 @@ const ROUNDS: usize = 60;
 /// sshd allows ten sessions in one connection.
 const AT_ONCE: usize = 5;
 /// The questions that can wait for a time limit. Each gets its own call.
-const SLOW: [&str; 6] = ["url", "api", "runtime", "docker", "default", "largest"];
+const SLOW: [&str; 8] = [
+    "url", "api", "pods", "images", "runtime", "docker", "default", "largest",
+];
 
 /// Diagnoses a node as root. `others` are read only after a symptom, and the best one for a comparison comes first.
 ///
 /// # Errors
 /// The node cannot be read.
 pub async fn examine(host: &Host, others: &[Host], view: &View) -> Result<Diagnosis, HostError> {
-    let new = |host: &Host| Reading::new(host.node(), host.address());
-    let mut own: Reading = new(host);
+    read(host, others, |own, others| Diagnosis::of(own, others, view)).await
+}
+
+/// Repeats a decision until it has no open question.
+pub(super) async fn read<T>(
+    host: &Host,
+    others: &[Host],
+    decide: impl Fn(&Reading, &[Reading]) -> T,
+) -> Result<T, HostError> {
+    let mut own: Reading = Reading::new(host);
     let mut others: Vec<&Host> = others.iter().collect();
-    let mut readings: Vec<Reading> = others.iter().copied().map(new).collect();
+    let mut readings: Vec<Reading> = others.iter().copied().map(Reading::new).collect();
     for _ in 0..ROUNDS {
-        let diagnosis = Diagnosis::of(&own, &readings, view);
+        let decision: T = decide(&own, &readings);
         let mut open: Vec<BTreeSet<Question>> = [&own].into_iter().chain(&readings).map(Reading::take_open).collect();
         // A quick answer often makes a slow question needless, and the others then wait at the same time.
         if !open.iter().flatten().all(is_slow) {
@@ -44,7 +54,7 @@ pub async fn examine(host: &Host, others: &[Host], view: &View) -> Result<Diagno
         );
         if asked? == 0 && results.iter().all(|result| *result == Ok(0)) {
             tracing::trace!("readings: {}", serde_json::json!([own, readings]));
-            return Ok(diagnosis);
+            return Ok(decision);
         }
         let all = others.into_iter().zip(readings).zip(results);
         (others, readings) = all.filter_map(|(pair, result)| result.is_ok().then_some(pair)).unzip();
@@ -97,7 +107,12 @@ fn usual() -> impl Iterator<Item = Question> {
     let plain = ["clock", "socket", "processes", "addresses", "listeners"].map(|name| (name, ""));
     plain
         .into_iter()
-        .chain([("kernel", "uptime"), ("unit", "kubelet")])
+        .chain([
+            ("kernel", "uptime"),
+            ("unit", "kubelet"),
+            ("program", "curl"),
+            ("program", "kubectl"),
+        ])
         .chain(RUNTIMES.map(|unit| ("unit", unit)))
         .map(|(name, argument)| (name, argument.to_owned()))
 }

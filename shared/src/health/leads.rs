@@ -3,10 +3,10 @@
 use std::{cmp::Reverse, time::Duration};
 
 use super::{
-    Reading,
+    Link, Reading,
     case::Case,
-    chain::object,
-    parts::{CA, CONFIG, ETCD, Part},
+    objects::object,
+    parts::{CA, CONFIG, CONTROLLERS, ETCD, KUBELET, Part},
     settings::{HIDDEN, Setting, is_slip, parse},
 };
 use crate::ui::human_duration;
@@ -104,7 +104,7 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
 
 pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     // Each member is unhealthy while etcd has no quorum.
-    if case.part == ETCD && !case.is_down() {
+    if case.symptom.part == ETCD && !case.is_down() {
         return Vec::new();
     }
     let mut files: Vec<String> = case.own.files(case.part);
@@ -180,14 +180,34 @@ fn compare(file: &str, content: &str, reference: &str, source: &str) -> Vec<Diff
     pairs.into_iter().map(difference).collect()
 }
 
-/// The file or program of the part that has changed last, unless kubeadm has written it.
-pub(super) fn latest_change(case: &Case<'_>) -> Option<String> {
-    let own: &Reading = case.own;
-    let program: Option<String> = own.setting(case.part, "ExecStart").map(|start| start.value);
-    let files = own.files(case.part).into_iter().chain(program);
+/// When a file or the program of a part has last changed, and which one. What kubeadm has written does not count.
+fn latest_file(own: &Reading, part: Part) -> Option<(i64, String)> {
+    let program: Option<String> = own.setting(part, "ExecStart").map(|start| start.value);
+    let files = own.files(part).into_iter().chain(program);
     let (time, file) = files.filter_map(|file| Some((own.changed(&file)?, file))).max()?;
-    let age = Duration::from_secs(own.now().abs_diff(time));
-    (time > own.changed(CA)? + SETUP).then(|| format!("{file} has changed {} ago", human_duration(age)))
+    (time > own.changed(CA)? + SETUP).then_some((time, file))
+}
+
+/// A wrong setting of the kubelet or the runtime can first show in another part, and one of the API server in its clients.
+pub(super) fn changed_last(case: &Case<'_>) -> Part {
+    let own: &Reading = case.own;
+    let servers = own
+        .static_pods()
+        .into_iter()
+        .filter(|part| !CONTROLLERS.contains(part) && case.symptom.link > Link::Etcd);
+    let parts = own
+        .runtimes()
+        .into_iter()
+        .chain([KUBELET])
+        .chain(servers)
+        .chain([case.part]);
+    parts.max_by_key(|part| latest_file(own, *part)).unwrap_or(case.part)
+}
+
+pub(super) fn latest_change(case: &Case<'_>) -> Option<String> {
+    let (time, file) = latest_file(case.own, case.part)?;
+    let age = Duration::from_secs(case.own.now().abs_diff(time));
+    Some(format!("{file} has changed {} ago", human_duration(age)))
 }
 
 pub(super) fn other_version(case: &Case<'_>) -> Option<String> {

@@ -84,6 +84,14 @@ pub(super) fn errors(own: &Reading, part: Part) -> Vec<String> {
     lines
 }
 
+/// The latest error about the sandbox of a pod.
+pub(super) fn failed_sandbox(own: &Reading, since: i64) -> Option<String> {
+    let lines = journal(own, "kubelet", since.max(own.now() - RECENT));
+    lines
+        .filter(|line| line.contains("CreatePodSandbox for pod failed"))
+        .last()
+}
+
 fn journal<'a>(own: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item = String> + use<'a> {
     let is_summary = |line: &&str| {
         ["Failed with result", "Main process exited", "Scheduled restart"]

@@ -12,6 +12,7 @@ mod fault;
 mod gather;
 mod leads;
 mod logs;
+mod objects;
 mod parts;
 mod reading;
 mod repair;
@@ -28,6 +29,6 @@ pub use self::{
     gather::examine,
     reading::Reading,
     repair::{Bootstrap, Repair},
-    steps::repair_command,
+    steps::{repair_command, sudo_command},
     system::Swap,
 };

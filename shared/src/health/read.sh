@@ -85,6 +85,12 @@ ask_api() { # path, and kubeconfig
 	command -v kubectl >/dev/null && with_code timeout 4 kubectl --kubeconfig="${1#* }" --request-timeout=3s get --raw "${1%% *}"
 }
 
+# Other fields of a pod can have secrets.
+ask_pods() { ask_api "$1" | grep -oE '"(image|imageID|reference|phase|startTime)":"[^"]*"'; }
+
+# The dot keeps the end of the last section.
+ask_images() { cri_seconds=5 && images && echo .; }
+
 ask_iptables() { "$1-save" | grep -E '^\*|DROP|REJECT' | grep -vE '^-A (KUBE-|cali-|CILIUM|DOCKER)' | head -n 500; }
 ask_nftables() { nft -a list ruleset | grep -E '^table |^.chain |drop|reject' | head -n 5000; }
 ask_firewalld() { timeout 3 firewall-cmd --query-port="$1/tcp"; }

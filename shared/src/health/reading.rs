@@ -7,7 +7,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
-use crate::ssh::sections;
+use crate::ssh::{Host, sections};
 
 /// A function of `read.sh`, and its argument.
 pub(super) type Question = (&'static str, String);
@@ -18,6 +18,9 @@ pub struct Reading {
     pub(super) node: String,
     /// Where SSH has reached it.
     pub(super) address: String,
+    /// What the user types before a command for root there.
+    #[serde(skip)]
+    pub(super) login: String,
     /// Its clock minus that of this machine, in seconds.
     pub(super) skew: i64,
     /// By `FUNCTION ARGUMENT`.
@@ -45,10 +48,11 @@ pub(super) struct Outcome<'a> {
 }
 
 impl Reading {
-    pub(super) fn new(node: &str, address: &str) -> Self {
+    pub(super) fn new(host: &Host) -> Self {
         Self {
-            node: node.to_owned(),
-            address: address.to_owned(),
+            node: host.node().to_owned(),
+            address: host.address().to_owned(),
+            login: host.by_hand(""),
             ..Self::default()
         }
     }

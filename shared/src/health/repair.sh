@@ -1,17 +1,11 @@
 # Repairs a node. The input has a function and its argument. Each function can run again after it was interrupted.
 
-# The next reading shows why a unit does not start. The diagnosis has judged its files, so systemd has to use them.
-start_unit() {
-	! systemctl show -p NeedDaemonReload "$1" | grep -q =yes || systemctl daemon-reload
-	systemctl reset-failed "$1.*"
-	timeout 100 systemctl restart "$1" || :
-}
-
 enable_unit() { systemctl enable "$1"; }
 resume() { kill -CONT "$1"; }
 swap_off() { swapoff -a; }
 
 restore_ca() {
+	umask 022
 	cd /etc/kubernetes && mkdir -p pki || exit
 	[ -s pki/ca.crt ] || sed -n 's/^ *certificate-authority-data: *//p' kubelet.conf | base64 -d >pki/ca.crt
 }

@@ -12,15 +12,28 @@ pub(super) fn on_node(node: &str, line: &str) -> String {
     format!("on node {node}, as root: '{line}'")
 }
 
-/// A command of a plugin that reaches nodes as this run does.
+/// A command of a plugin that reaches nodes as this run does. It also gets the flags of this run that `more` names.
+pub fn sudo_command(program: &str, words: &[&str], more: &[&str]) -> String {
+    let flags: Vec<String> = given_flags(
+        &[
+            &["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"],
+            more,
+        ]
+        .concat(),
+    );
+    command(
+        program,
+        words
+            .iter()
+            .copied()
+            .chain(["--sudo"])
+            .chain(flags.iter().map(String::as_str)),
+    )
+}
+
+/// The same in quotes.
 pub(super) fn plugin(program: &str, words: &[&str]) -> String {
-    let flags: Vec<String> = given_flags(&["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"]);
-    let words = words
-        .iter()
-        .copied()
-        .chain(["--sudo"])
-        .chain(flags.iter().map(String::as_str));
-    format!("'{}'", command(program, words))
+    format!("'{}'", sudo_command(program, words, &[]))
 }
 
 /// `kubectl evacuate --repair` for a node, in quotes.

@@ -161,6 +161,15 @@ impl Reading {
             .collect()
     }
 
+    /// The one that has this address.
+    pub(super) fn interface(&self, address: &str) -> Option<&str> {
+        let line: &str = self
+            .ask("addresses", "")?
+            .lines()
+            .find(|line| line.contains(&format!(" {address}/")))?;
+        line.split_whitespace().nth(1)
+    }
+
     pub(super) fn is_own(&self, host: &str) -> bool {
         let is_here =
             |address: IpAddr| address.is_loopback() || address.is_unspecified() || self.addresses().contains(&address);

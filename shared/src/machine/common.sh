@@ -28,6 +28,13 @@ with_words() {
 	"$@"
 }
 
+# The next reading shows why a unit does not start. The diagnosis has judged its files, so systemd has to use them.
+start_unit() {
+	! systemctl show -p NeedDaemonReload "$1" | grep -q =yes || systemctl daemon-reload || :
+	systemctl reset-failed "$1.*" || :
+	timeout 60 systemctl restart "$1" || :
+}
+
 # saver iptables nft: the program that prints all rules of a back end. Where only one is installed, its name is shorter.
 saver() {
 	if ! command -v "$1-$2-save" >/dev/null; then

@@ -1,5 +1,6 @@
-//! The requests of the shell function `cri`. `runtime.v1` and `runtime.v1alpha2` have the same messages.
+//! The requests and answers of the shell function `cri`. `runtime.v1` and `runtime.v1alpha2` have the same messages.
 
+use base64::{Engine as _, engine::general_purpose::STANDARD};
 use prost::{Message, encoding};
 
 /// Stands for an ID, which the script fills in. All runtimes use 64 hexadecimal digits.
@@ -8,6 +9,22 @@ const ID: [u8; 64] = [b'#'; 64];
 const RUNNING: u64 = 1;
 /// The usual grace period of a pod, in seconds.
 const GRACE: u64 = 30;
+
+/// Reads an answer of the function `cri` of [`upkeep::machine`]. A failed call prints nothing, which must not look like an empty list.
+///
+/// # Errors
+/// The answer is incomplete.
+pub fn cri_answer<T: Message + Default>(text: &str) -> Result<T, String> {
+    let bytes = STANDARD
+        .decode(text.replace('\n', ""))
+        .map_err(|error| error.to_string())?;
+    match bytes.split_first_chunk::<5>() {
+        Some(([0, length @ ..], message)) if u32::from_be_bytes(*length) as usize == message.len() => {
+            T::decode(message).map_err(|error| error.to_string())
+        }
+        _ => Err("the container runtime sent no complete answer".to_owned()),
+    }
+}
 
 /// A field with a string or a message.
 fn field(tag: u32, content: &[u8]) -> Vec<u8> {

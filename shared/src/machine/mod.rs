@@ -10,8 +10,8 @@ mod units;
 
 use std::{collections::BTreeSet, sync::LazyLock};
 
-pub use self::units::Unit;
 pub(crate) use self::units::property;
+pub use self::{cri::cri_answer, units::Unit};
 use crate::ssh::Section;
 
 /// The socket of a kubelet that uses Docker itself. kubeadm needs exactly this text.
@@ -42,6 +42,7 @@ pub(crate) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| {
         crate::prelude!(),
         include_str!("common.sh"),
         include_str!("runtime.sh"),
+        include_str!("../images/images.sh"),
         &cri::function(),
     ]
     .concat()

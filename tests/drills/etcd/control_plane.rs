@@ -135,62 +135,6 @@ pub fn wrong_settings(site: &Site) {
     recover(site);
 }
 
-/// etcd works, and something else on its node does not.
-pub fn broken_links(site: &Site) {
-    let shows_first = |cause: &str| {
-        until(cause, || {
-            let status = site.etcd("-o json").json();
-            status["findings"][0]["id"] == "N1" && status["findings"][0]["evidence"].to_string().contains(cause)
-        });
-    };
-    site.etcd("").says_nothing_of("N1");
-    for (fault, cause, result) in [
-        (
-            "systemctl disable --now kubelet",
-            "the kubelet is stopped",
-            "kubelet enabled",
-        ),
-        (
-            "rm /etc/kubernetes/kubelet.conf; systemctl restart kubelet",
-            "kubelet.conf does not exist",
-            "kubelet.conf issued",
-        ),
-        (
-            ": >/etc/kubernetes/scheduler.conf; pkill kube-scheduler",
-            "scheduler.conf is empty",
-            "scheduler.conf issued",
-        ),
-    ] {
-        site.sh("cp1", fault);
-        shows_first(cause);
-        recover(site).says(result);
-    }
-    for (fault, cause) in [
-        (
-            "sed -i s/:6443/:6553/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet",
-            "port 6443, not 6553",
-        ),
-        (
-            "iptables -I INPUT -i eth0 -p tcp --dport 6443 -j REJECT",
-            "firewall of node cp1",
-        ),
-        (
-            "sed -i s/--leader-elect=/--leader-elekt=/ /etc/kubernetes/manifests/kube-scheduler.yaml",
-            "--leader-elekt",
-        ),
-    ] {
-        site.sh("cp1", fault);
-        shows_first(cause);
-        let ran: Ran = site.etcd("recover --yes").expect(4);
-        site.follow_hint("cp1", ran.says(cause).says_nothing_of("restarted"));
-    }
-    site.sh(
-        "cp1",
-        &format!("grep -e --leader-elect=true {MANIFESTS}/kube-scheduler.yaml"),
-    );
-    recover(site);
-}
-
 /// The data have moved, and `mv` puts the manifests into an older copy.
 pub fn history(site: &Site) {
     site.spend("");

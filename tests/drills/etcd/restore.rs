@@ -97,10 +97,13 @@ pub fn lost_machines(site: &Site) {
     site.admin("until kubectl -n kube-system delete pod -l k8s-app=kube-dns --field-selector=spec.nodeName!=cp1 --wait=false; do sleep 1; done");
 }
 
-/// The only member, without a snapshot.
+/// The only member, without a snapshot. Its node has no CNI, so it does not become Ready.
 pub fn damaged_log(site: &Site) {
     // The restore promises all but the last 100 ms, which include the marker.
-    site.sh("cp1", &format!("sleep 0.5; {LOG}; {RESTART}"));
+    site.sh(
+        "cp1",
+        &format!("mv /etc/cni/net.d/*.conflist /opt/drill; sleep 0.5; {LOG}; {RESTART}"),
+    );
     site.broken("etcd");
     site.etcd("recover").expect(3).says("recover --from=cp1");
     site.incident(
@@ -110,6 +113,7 @@ pub fn damaged_log(site: &Site) {
     .expect(0)
     .says("it lacks what only its log has");
     site.works_at_once();
+    site.sh("cp1", "mv /opt/drill/*.conflist /etc/cni/net.d");
 }
 
 /// The member with the oldest data has the first name.

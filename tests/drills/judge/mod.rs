@@ -62,9 +62,9 @@ impl Site {
         eprintln!("\nbroken: {}", ran.stdout);
     }
 
-    /// Whether the control plane answers, and each node starts a new pod.
+    /// Whether the control plane answers, and each node starts a new pod. Pods that do not start stay until the next call.
     pub fn works_within(&self, seconds: u32) -> bool {
-        self.ask(seconds, "etcd api pods nodes", "").code == Some(0)
+        self.ask(seconds, "starts", "").code == Some(0)
     }
 
     /// Ends the drill unless the cluster works. `without` has what the operation was meant to take away.

@@ -24,6 +24,9 @@ const IRREVERSIBLE: [&str; 7] = [
     "KillMode",
 ];
 
+/// The ends of lines that choose the default.
+const UNSET: [&str; 6] = ["=", ": 0s", ": 0", ": \"0\"", ": {}", ": null"];
+
 /// SplitMix64.
 pub struct Dice(pub u64);
 
@@ -137,6 +140,7 @@ impl Damage {
                 line.contains([':', '='])
                     && !line.starts_with('#')
                     && line.len() < 200
+                    && !UNSET.iter().any(|end| line.ends_with(end))
                     && !IRREVERSIBLE.iter().any(|part| line.contains(part))
             };
             let lines: Vec<(&str, usize)> = content.lines().zip(1..).filter(is_setting).collect();
@@ -170,7 +174,7 @@ impl Damage {
         let sockets: String = site.sh(
             node,
             r#"ss -Htanp | awk '/"(kubelet|etcd|kube-[acs])/ { split($6, name, "\""); port = $1 == "LISTEN" ? $4 : $5
-                sub(/.*:/, "", port); if (port + 0 < 30000) print $1, name[2], port }' | sort -u"#,
+                sub(/.*:/, "", port); if (port + 0 < 30000 && ($1 == "LISTEN" || $4 ~ /:[3-6]....$/)) print $1, name[2], port }' | sort -u"#,
         );
         let words: Vec<&str> = dice.pick(&Vec::from_iter(sockets.lines())).split(' ').collect();
         let (owner, port) = (words[1], words[2]);

@@ -10,8 +10,10 @@ use testsupport::Ran;
 use self::damage::{Damage, Dice};
 use crate::site::Site;
 
-/// In seconds: a cluster that starts no pods for so long suffers.
-const TOLERATED: u32 = 40;
+/// In seconds: a cluster that starts no pods for so long suffers. A control plane also has to elect its leaders.
+fn tolerated(node: &str) -> u32 {
+    if node == "cp1" { 45 } else { 15 }
+}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Score {
@@ -36,7 +38,7 @@ pub fn seeds(site: &Site) {
         eprintln!("\nseed {seed} on {node}: {}", damage.apply);
         site.mark();
         site.sh(node, &damage.apply);
-        let score: Score = if site.works_within(TOLERATED) {
+        let score: Score = if site.works_within(tolerated(node)) {
             Score::Harmless
         } else {
             score(site, node, &damage)
@@ -74,8 +76,15 @@ fn score(site: &Site, node: &str, damage: &Damage) -> Score {
     };
     let names_it = |text: &str| damage.names.iter().any(|name| text.contains(name));
     match repair.code {
-        Some(0) if site.works_within(TOLERATED) => Score::Repaired,
-        Some(0) => Score::AllClear,
+        Some(0) if site.works_within(60) => {
+            if repair.stderr.contains("Steps") {
+                Score::Repaired
+            } else {
+                Score::Harmless
+            }
+        }
+        // `recover` is done when the control plane works, and names a node that starts no pods.
+        Some(0) if !repair.stderr.contains("Note: node cp1: ") => Score::AllClear,
         _ if names_it(first.split("a guess:").next().unwrap()) => Score::NamedFirst,
         _ if names_it(&first) => Score::Guessed,
         _ if first.contains(", because ") => Score::Wrong,

@@ -102,3 +102,29 @@ pub fn interrupted(site: &Site) {
     }
     site.sh("w1", "rm /usr/local/bin/crictl");
 }
+
+/// Gives containerd a small disk of its own. The layers that containers use stay where they are.
+const SMALL_DISK: &str = "systemctl stop containerd; layers=io.containerd.snapshotter.v1.overlayfs
+mkdir -p /srv/disk; mount --bind /var/lib/containerd /srv/disk; mount --make-private /srv/disk
+mount -t tmpfs -o size=1g none /var/lib/containerd; cd /var/lib/containerd
+tar -cC /srv/disk --exclude=$layers . | tar -x; mkdir $layers; mount --bind /srv/disk/$layers $layers; systemctl start containerd";
+const LARGE_DISK: &str = "systemctl stop containerd; cp -a /var/lib/containerd/*.bolt /srv/disk; umount -l /var/lib/containerd /srv/disk; systemctl start containerd";
+
+pub fn full_disk(site: &Site) {
+    for (node, line) in [
+        ("w1", evacuate("w1 --repair --yes")),
+        ("cp1", site.etcd_line("recover --yes")),
+    ] {
+        site.sh(node, SMALL_DISK);
+        add_images(|words| site.cluster.host(node).command(words), &["large"]);
+        site.sh(
+            node,
+            "cd /var/lib/containerd; systemctl stop kubelet; cat /dev/zero >filler || truncate -s -2M filler",
+        );
+        site.run(&line)
+            .expect(0)
+            .says("the disk at /var/lib/containerd is full")
+            .says("pruned: 1 image of");
+        site.sh(node, LARGE_DISK);
+    }
+}

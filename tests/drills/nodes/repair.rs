@@ -136,6 +136,11 @@ pub fn by_hand(site: &Site) {
             "blackhole",
         ),
         (
+            "sed -i s/10.77.0.11/10.77.0.17/ /etc/kubernetes/kubelet.conf",
+            "does not reach the API server",
+            "kubelet.conf:5:",
+        ),
+        (
             "rm /var/lib/kubelet/config.yaml",
             "config.yaml does not exist",
             "--config=",
@@ -145,6 +150,8 @@ pub fn by_hand(site: &Site) {
         site.follow_hint("w1", explains(site, cause).says(place));
         site.evacuate("w1 --repair").expect(0);
     }
+    with_restart(site, "rm $(systemctl show -P DropInPaths kubelet)");
+    site.admin(&explains(site, "10-kubeadm.conf is missing").hint("ssh "));
     site.sh("cp1", "iptables -I INPUT -s 10.77.0.21 -p tcp --dport 6443 -j DROP");
     site.follow_hint("cp1", &explains(site, "firewall of node cp1"));
     site.sh("w1", FILL_DISK);
@@ -167,11 +174,6 @@ pub fn rejoin(site: &Site) {
 
     // Their budget allows no eviction while two of them are not Ready.
     site.admin("kubectl delete pods --field-selector=spec.nodeName=w1 --wait=false");
-    // kubeadm itself would wait minutes for the kubelet.
-    site.sh(
-        "w1",
-        "systemd-run sh -c 'until test -e /var/lib/kubelet/*.carried; do sleep 0.5; done; pkill -x kubeadm'",
-    );
     let failed: Ran = site.evacuate(&format!("w1 --rejoin {JOIN},Diagnosis")).expect(4);
     site.follow_hint(
         "w1",
@@ -181,4 +183,22 @@ pub fn rejoin(site: &Site) {
     );
     site.evacuate(&format!("w1 --rejoin {JOIN}")).expect(0);
     assert!(!site.sh("w1", &format!("cat {FLAGS}")).contains("allow-privileged"));
+}
+
+/// The new cluster has never started.
+pub fn mistaken_init(site: &Site) {
+    site.evacuate("w1 --reset --yes").expect(0);
+    site.sh(
+        "w1",
+        "for phase in 'certs all' 'kubeconfig all' 'control-plane all'; do
+            kubeadm init phase $phase --kubernetes-version=$(kubeadm version -o short)
+        done; mkdir -p /var/lib/etcd/member",
+    );
+    let refused: Ran = site.run(&site.rejoin_line("w1")).expect(3);
+    site.follow_hint("w1", refused.says("the CA of another cluster"));
+    site.rejoin("w1");
+    site.sh(
+        "w1",
+        "cd /root/other-cluster.*; test -s kubernetes/pki/ca.key -a -d member",
+    );
 }

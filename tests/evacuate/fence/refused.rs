@@ -197,7 +197,7 @@ fn b17_a_silent_node_is_not_removed() {
     --- stderr
     error: refused to evacuate b17r-a; nothing was changed
       cause: node/b17r-a is unreachable: deleting it would force-delete pods that may still run there
-      hint: if its machine is definitely powered off, re-run with --powered-off
+      hint: if its machine is definitely powered off, re-run with --powered-off; if it is on, 'kubectl evacuate node/b17r-a --repair --sudo' says why
     --- exit Some(3)
     ");
     dead.evacuate(&["--delete", "--yes", "--powered-off"]).expect(0);

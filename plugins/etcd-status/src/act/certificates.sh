@@ -3,6 +3,7 @@
 # In place, because a container can have mounted the file itself.
 replace() { # new file, old file
     [ ! -e "$2" ] || cp -pL "$2" "$own/${2##*/}.$now"
+    case $2 in *.crt) [ -e "$2" ] || install -m 644 /dev/null "$2" ;; esac
     cat "$1" >"$2"
     flush "$2"
 }

@@ -35,8 +35,6 @@ put_back() { # files
     done
 }
 
-# The next reading shows why a unit does not start.
-start_unit() { systemctl reset-failed "$1" || :; timeout 60 systemctl restart "$1" || :; }
 start_kubelet() { [ "$(members)" ] || end_api_server; start_unit kubelet; }
 
 end() { # fifths of a second until it kills, and a function that prints processes

@@ -9,7 +9,7 @@ use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     endpoint::Clients,
-    health::Depth,
+    health::{Depth, Fault},
     maintenance::{Lock, Maintenance, Permit, Question},
     ui::{Ui, escape},
 };
@@ -48,6 +48,8 @@ pub(super) struct Runner<'a> {
     pub databases: Databases,
     /// What steps have left to the user.
     pub left: Vec<String>,
+    /// The broken links that the first lines have shown.
+    pub shown: Vec<Fault>,
 }
 
 /// Shows the preview, asks, runs the steps, and verifies the result. Result lines go to the stdout of `ui`.
@@ -109,6 +111,7 @@ impl<'a> Runner<'a> {
             clients: Clients::default(),
             databases: Databases::new(),
             left: Vec::new(),
+            shown: Vec::new(),
         }
     }
 
@@ -162,6 +165,7 @@ impl<'a> Runner<'a> {
             check_free(&notes, self.run)?;
         }
         self.plan = planned?;
+        self.show_faults();
         self.choose_tool(&mut goal, &cluster, size).await?;
         let Some(permit) = self.run.begin(self.preview()).await? else {
             for line in self.plan.steps.iter().flat_map(render::results) {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use upkeep::{
     Error, Exit, Result,
     error::status,
-    health::Link,
+    health::{Fault, Link, Outlook},
     ssh::Host,
     ui::{command, escape, given_flags, list},
 };
@@ -15,6 +15,7 @@ use super::runner::Runner;
 use crate::{
     decide::{Level, chain},
     facts::Layout,
+    plan::Operation,
     render::operation as render,
 };
 
@@ -84,6 +85,21 @@ impl Runner<'_> {
         }
     }
 
+    /// The cause comes before the steps and the waits. Without a quorum, an unexplained fault is an effect of that.
+    pub(super) fn show_faults(&mut self) {
+        let cluster = self.cluster();
+        let is_cause = |fault: &&Fault| fault.outlook == Outlook::Lasts || cluster.margin().has_quorum();
+        for node in cluster
+            .control_plane()
+            .filter(|_| matches!(self.operation, Operation::Recover))
+        {
+            if let Some(fault) = node.local.control_plane.fault().filter(is_cause) {
+                fault.show(self.ui, &node.name);
+                self.shown.push(fault.clone());
+            }
+        }
+    }
+
     pub(super) fn show_findings(&self) {
         let findings = self
             .look
@@ -102,9 +118,11 @@ impl Runner<'_> {
             .control_plane()
             .filter(|node| self.operation.is_recovery() && !chain::explains_stopped_etcd(&node.local));
         nodes.fold(error, |error, node| match chain::first(&node.name, &node.local) {
-            Some(broken) => error
-                .caused_by(format!("node {}: {}", node.name, broken.evidence))
-                .hint(broken.hint),
+            Some(broken) => {
+                let shown = self.shown.iter().find(|fault| fault.text() == broken.evidence);
+                let text: &str = shown.map_or(&broken.evidence, |fault| &fault.summary);
+                error.caused_by(format!("node {}: {text}", node.name)).hint(broken.hint)
+            }
             None => error,
         })
     }
@@ -132,7 +150,9 @@ impl Runner<'_> {
             {
                 self.ui.note(&escape(&format!(
                     "node {}: {}; {}",
-                    node.name, fault.summary, fault.hint
+                    node.name,
+                    fault.text(),
+                    fault.hint
                 )));
             }
         }

@@ -1,6 +1,9 @@
 //! The operation of this plugin that fixes the findings.
 
-use upkeep::ui::{command, given_flags};
+use upkeep::{
+    health::sudo_command,
+    ui::{command, given_flags},
+};
 use upkeep_etcd::metrics::Alarm;
 
 use super::{Diagnosis, Verdict, advice::Owner};
@@ -33,34 +36,16 @@ pub fn own_command(words: &[&str]) -> String {
 
 /// The same as root on the nodes.
 pub fn ssh_command(words: &[&str]) -> String {
-    by_ssh("kubectl etcd-status", words, &["timeout"])
+    sudo_command("kubectl etcd-status", words, &["timeout"])
 }
 
 /// Resets a control plane node, and joins it again.
 pub fn rejoin_command(node: &str) -> String {
-    by_ssh(
+    sudo_command(
         "kubectl evacuate",
         &[&format!("node/{node}"), "--rejoin", "--control-plane"],
         // In evacuate, `--timeout` limits the whole run.
         &[],
-    )
-}
-
-fn by_ssh(program: &str, words: &[&str], more: &[&str]) -> String {
-    let flags = given_flags(
-        &[
-            &["ssh-identity", "ssh-user", "ssh-port", "ssh-option", "ssh-host"],
-            more,
-        ]
-        .concat(),
-    );
-    command(
-        program,
-        words
-            .iter()
-            .copied()
-            .chain(["--sudo"])
-            .chain(flags.iter().map(String::as_str)),
     )
 }
 

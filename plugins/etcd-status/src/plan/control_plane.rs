@@ -45,7 +45,7 @@ impl Planner<'_> {
             // It would end a member that runs.
             Repair::Restart(unit) if unit == "docker" && node.local.is_running => None,
             Repair::Restart(unit) if unit == fault.component => fault.repair.clone(),
-            Repair::Resume(..) | Repair::RestoreCa => fault.repair.clone(),
+            Repair::Resume(..) | Repair::RestoreCa | Repair::PruneImages(_) => fault.repair.clone(),
             _ => None,
         });
         for repair in of_fault

@@ -266,28 +266,6 @@ pub struct Saved {
 /// The static pods of kubeadm, by their names: `etcd`.
 pub type Manifests = BTreeMap<String, Value>;
 
-/// The container images of a node.
-#[derive(Debug, Clone, Default)]
-pub struct Images {
-    pub all: Vec<Image>,
-    /// The names and IDs in its pods and containers.
-    pub used: Vec<String>,
-    /// The names of the pause image in the settings of the runtime and the kubelet.
-    pub pause: Vec<String>,
-    /// Docker's containerd store gives each tag a digest, also that of an image which was built or loaded.
-    pub hides_origin: bool,
-}
-
-#[derive(Debug, Clone, Default, Serialize)]
-pub struct Image {
-    pub id: String,
-    pub tags: Vec<String>,
-    pub digests: Vec<String>,
-    pub size: u64,
-    #[serde(skip)]
-    pub is_pinned: bool,
-}
-
 /// The flag of the kubelet under which a backup has the socket of its runtime.
 pub const ENDPOINT: &str = "container-runtime-endpoint";
 

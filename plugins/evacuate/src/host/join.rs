@@ -1,10 +1,9 @@
 //! `kubeadm join` with a token of its own.
 
-use base64::{Engine as _, engine::general_purpose::STANDARD};
 use k8s_openapi::api::core::v1::{Node, NodeSpec};
 use kube::{Api, api::ObjectMeta};
 use serde_json::json;
-use upkeep::{Error, Result, ssh::HostError, ui::list};
+use upkeep::{Error, Result, health::Bootstrap, ssh::HostError, ui::list};
 
 use super::{
     Permitted,
@@ -48,20 +47,13 @@ impl Permitted<'_> {
             self.issue_certificates(scene, &saved).await?;
         }
         let token = self.run.patiently(name, async || self.create_token(name).await).await?;
-        let cluster =
-            json!({"server": self.kubeadm.server, "certificate-authority-data": STANDARD.encode(&self.kubeadm.ca)});
-        let discovery = json!({
-            "apiVersion": "v1", "kind": "Config", "current-context": "join",
-            "clusters": [{"name": "kubernetes", "cluster": cluster}],
-            "users": [{"name": "join", "user": {"token": token}}],
-            "contexts": [{"name": "join", "context": {"cluster": "kubernetes", "user": "join"}}],
-        });
+        let discovery: String = Bootstrap::new(&self.kubeadm.server, &self.kubeadm.ca, &token).kubeconfig();
         let machine = case.identified()?;
         let is_plain = |url: &&str| url.chars().all(|c| c.is_ascii_alphanumeric() || ":/.-[]".contains(c));
         let words = [
             "join",
             &case.join_configuration(machine, &saved, &token).to_string(),
-            &discovery.to_string(),
+            &discovery,
             if machine.kubeadm < Some(22) && saved.is_control_plane {
                 "--experimental-patches=patches"
             } else {

@@ -1,12 +1,7 @@
 //! `--prune-images`. It neither cordons nor evicts.
 
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use upkeep::{
-    Error, Result,
-    machine::runtime_of,
-    maintenance::Question,
-    ui::{human_bytes, plural},
-};
+use upkeep::{Error, Result, machine::runtime_of, maintenance::Question};
 
 use super::{
     Permitted, Work,
@@ -22,14 +17,8 @@ fn unused(images: &[Judged]) -> impl Iterator<Item = &Judged> {
     images.iter().filter(|one| one.kept_because.is_none())
 }
 
-/// Images can share layers, and containerd reports the compressed size.
 fn amount<'a>(images: impl Iterator<Item = &'a Judged>) -> String {
-    let sizes: Vec<u64> = images.map(|one| one.image.size).collect();
-    format!(
-        "{} of {}",
-        plural(sizes.len(), "image"),
-        human_bytes(sizes.into_iter().fold(0, u64::saturating_add))
-    )
+    upkeep::images::amount(images.map(|one| &one.image))
 }
 
 impl Work<'_> {
@@ -77,13 +66,6 @@ impl Work<'_> {
         let last = errors.pop();
         errors.iter().for_each(|error| self.ui.error(error));
         last.map_or(Ok(()), Err)
-    }
-
-    /// False if they cannot be judged.
-    pub(super) async fn has_unused_images(&self, scene: &Scene) -> bool {
-        self.judged(scene)
-            .await
-            .is_ok_and(|images| unused(&images).next().is_some())
     }
 
     async fn judged(&self, scene: &Scene) -> Result<Vec<Judged>> {

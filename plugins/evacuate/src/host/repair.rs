@@ -1,11 +1,7 @@
 //! `--repair`. It neither cordons nor evicts, and it also works while the API server is down.
 
-use std::{
-    slice,
-    time::{Duration, Instant},
-};
+use std::time::{Duration, Instant};
 
-use base64::{Engine as _, engine::general_purpose::STANDARD};
 use k8s_openapi::api::core::v1 as core;
 use kube::Api;
 use serde_json::json;
@@ -16,7 +12,6 @@ use upkeep::{
     maintenance::{Permit, Question},
     pods::{NodePods, Role},
     ssh::Host,
-    ui::escape,
 };
 
 use super::{
@@ -38,7 +33,6 @@ struct Target<'a> {
     /// Empty if the API server does not list them.
     nodes: Vec<Node>,
     done: Vec<Repair>,
-    has_pruned: bool,
 }
 
 pub async fn run(work: &Work<'_>) -> Result<()> {
@@ -133,7 +127,6 @@ impl<'a> Target<'a> {
                 scene,
                 nodes,
                 done: Vec::new(),
-                has_pruned: false,
             }),
         }
     }
@@ -154,12 +147,6 @@ impl<'a> Target<'a> {
                 Move::Apply(repairs) => {
                     drop(wait);
                     self.offer(diagnosis.fault.as_ref(), repairs).await?;
-                }
-                Move::Stop(fault) if self.can_prune(fault).await => {
-                    drop(wait);
-                    self.show(fault);
-                    self.has_pruned = true;
-                    work.prune(slice::from_ref(&self.scene)).await?;
                 }
                 Move::Stop(fault) | Move::Wait(fault) => return Err(self.left(fault, &fault.hint)),
                 Move::Recover(fault) => {
@@ -186,6 +173,7 @@ impl<'a> Target<'a> {
         let mut view = View::default();
         view.pod_failure = pod_failure;
         if self.scene.node.is_some() {
+            view.tests_pod = self.work.drain.dry_run == DryRun::None;
             view.node = get_node(self.work, &self.scene.name)
                 .await
                 .ok()
@@ -193,10 +181,6 @@ impl<'a> Target<'a> {
                 .map(|node| json!(node));
         }
         diagnose(self.work, &self.scene, &self.nodes, &view).await
-    }
-
-    async fn can_prune(&self, fault: &Fault) -> bool {
-        fault.id == "full-disk" && !self.has_pruned && self.work.has_unused_images(&self.scene).await
     }
 
     fn record(&self, change: impl FnOnce(&mut Examined)) {
@@ -207,12 +191,7 @@ impl<'a> Target<'a> {
 
     fn show(&self, fault: &Fault) {
         self.record(|node| node.faults.push(fault.clone()));
-        self.work
-            .ui
-            .paragraph(&escape(&format!("node/{}: {}", self.scene.name, fault.summary)));
-        fault
-            .details()
-            .for_each(|line| self.work.ui.paragraph(&format!("  {}", escape(&line))));
+        fault.show(&self.work.ui, &self.scene.name);
     }
 
     /// Shows a fault that stays, and returns the end of the run.
@@ -265,10 +244,8 @@ impl<'a> Target<'a> {
             return Err(Error::failed("the ConfigMap kube-public/cluster-info lacks the CA")
                 .hint("create it with the phase bootstrap-token of kubeadm init"));
         }
-        let mut bootstrap = Bootstrap::default();
-        bootstrap.ca = STANDARD.encode(kubeadm.ca);
-        bootstrap.server = kubeadm.server;
-        bootstrap.token = work.create_token(name).await.map_err(needs)?;
+        let token: String = work.create_token(name).await.map_err(needs)?;
+        let bootstrap = Bootstrap::new(&kubeadm.server, &kubeadm.ca, &token);
         permit.mark_begun();
         let applied: Result<()> = repair.apply(permit, &host, Some(&bootstrap)).await;
         applied.and(work.delete_token(name).await)

@@ -2,10 +2,9 @@
 
 use serde_json::Value;
 
-use super::{Cause, names::restore};
+use super::{Cause, lost::restore};
 use crate::health::{
     case::Case,
-    chain::{State, Symptom},
     parts::{KUBELET, MANIFESTS},
     settings::{Setting, is_slip},
     steps::{correct, editor, replace, sed},
@@ -15,8 +14,7 @@ pub fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down() && case.own.has(&case.part.manifest())).then_some(())?;
     let file: String = case.own.configuration(KUBELET)?;
     case.own.file(&file).filter(|text| !text.is_empty())?;
-    let symptom = Symptom::new(case.symptom.link, KUBELET, State::Unfit, "");
-    let kubelet = Case::new(case.own, case.others, &symptom);
+    let kubelet: Case<'_> = case.about(KUBELET);
     let cause = |hint: String| {
         Cause::new(
             "manifest-folder",

@@ -1,8 +1,11 @@
 //! Why a link is broken. A state of the node is a function in [`RULES`], and a message is an entry in `messages.yaml`.
 
 mod credentials;
+pub mod disk;
 mod documents;
-pub mod host;
+mod firewall;
+mod host;
+mod lost;
 pub mod messages;
 pub mod names;
 pub mod network;
@@ -18,7 +21,7 @@ type Rule = fn(&Case<'_>) -> Option<Cause>;
 /// The first one that applies is the cause. What would make a start fail comes before the start itself.
 const RULES: &[Rule] = &[
     units::frozen,
-    host::disk,
+    disk::full,
     host::memory,
     host::clock,
     units::not_installed,
@@ -36,13 +39,15 @@ const RULES: &[Rule] = &[
     host::swap,
     names::volumes,
     names::files,
+    names::cni_folders,
     names::addresses,
     host::name,
     credentials::expired,
     units::stopped,
-    network::firewall,
+    firewall::closed_port,
     network::route,
     network::wrong_server,
+    network::other_server,
     network::silent_etcd,
     network::proxy,
     messages::known,

@@ -4,17 +4,16 @@ use std::net::IpAddr;
 
 use serde_json::Value;
 
-use super::{Cause, credentials};
+use super::{Cause, credentials, lost::restore};
 use crate::{
     health::{
         Link, Reading, Repair,
         case::Case,
-        chain::{State, Symptom},
-        leads::stored_configuration,
-        parts::{CA, CONFIG, KUBECONFIG, KUBELET, MANIFESTS, Part},
+        chain::State,
+        parts::{CA, CONFIG, KUBELET, Part},
         reading::Entry,
         settings::{Setting, is_slip},
-        steps::{by_reference, correct, editor, on_node, plugin, replace, similar_path, then_restart},
+        steps::{by_reference, correct, editor, on_node, replace, similar_path, then_restart},
         system::authority,
     },
     ui::{command, quoted},
@@ -134,57 +133,6 @@ fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> 
     }
 }
 
-/// How a missing file returns.
-pub fn restore(case: &Case<'_>, path: &str) -> String {
-    let own: &Reading = case.own;
-    let (folder, name) = path.rsplit_once('/').unwrap_or_default();
-    let places = [folder, "/etc/kubernetes", "/root"].into_iter();
-    let copies = places.flat_map(|place| {
-        own.folder(place)
-            .filter(|other| other.starts_with(name))
-            .map(move |other| format!("{place}/{other}"))
-    });
-    // The copies of the hints have the content from before a correction.
-    let is_ours = |copy: &str| copy.starts_with("/root/") && copy.rsplit('.').next().is_some_and(|end| end.len() == 10);
-    let usable = copies.filter(|copy| !is_ours(copy) && matches!(own.entry(copy), Some(Entry::File | Entry::Program)));
-    if let Some(copy) = usable.max_by_key(|copy| own.changed(copy)) {
-        return format!(
-            "if {copy} is its copy, {}",
-            then_restart(case, &command("cp -p", [copy.as_str(), path]))
-        );
-    }
-    if path == CONFIG
-        && let Some((map, _)) = stored_configuration(own)
-    {
-        let line: String = format!(
-            "kubectl --kubeconfig={KUBECONFIG} -n kube-system get configmap/{} -o jsonpath={{.data.kubelet}} >{CONFIG}",
-            quoted(&map)
-        );
-        return format!(
-            "to write it from the settings of the cluster, {}",
-            then_restart(case, &line)
-        );
-    }
-    if folder == MANIFESTS {
-        let phase: String = case
-            .part
-            .name()
-            .strip_prefix("kube-")
-            .map_or("etcd local".to_owned(), |name| format!("control-plane {name}"));
-        let recover: String = plugin("kubectl etcd-status", &["recover"]);
-        return format!(
-            "{recover} returns a moved manifest; 'kubeadm init phase {phase} --config=FILE' writes a new one from the configuration of your cluster"
-        );
-    }
-    match case.others.iter().find(|other| other.has(path)) {
-        Some(other) => format!(
-            "restore {path} from a backup or its package; node {} has such a file",
-            other.node
-        ),
-        None => format!("restore {path} from a backup or its package"),
-    }
-}
-
 /// A flag of a static pod names a path in its container.
 pub fn volumes(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down()).then_some(())?;
@@ -267,8 +215,7 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
     .contains(&plain);
     if !is_usual {
         let setting: Setting = own.kubelet_setting("--container-runtime-endpoint", "containerRuntimeEndpoint")?;
-        let symptom = Symptom::new(case.symptom.link, KUBELET, State::Down, "");
-        let kubelet = Case::new(own, case.others, &symptom);
+        let kubelet: Case<'_> = case.about(KUBELET);
         return Some(
             cause(other_path(&kubelet, &setting, wanted).unwrap_or_else(|| correct(&kubelet, &setting))).at(&setting),
         );
@@ -284,6 +231,27 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
                 .repaired_by(Some(Repair::Restart(name.to_owned()))),
         },
     )
+}
+
+/// The CNI has installed its files in the usual folder, and a setting names an empty one.
+pub fn cni_folders(case: &Case<'_>) -> Option<Cause> {
+    (case.symptom.link == Link::PodNetwork).then_some(())?;
+    let own: &Reading = case.own;
+    own.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {
+        let case: Case<'_> = case.about(part);
+        case.settings.iter().find_map(|setting| {
+            let usual: &str = match setting.key.as_str() {
+                "conf_dir" | "network_dir" | "--cni-conf-dir" => "/etc/cni/net.d",
+                "bin_dir" | "bin_dirs" | "--cni-bin-dir" => "/opt/cni/bin",
+                _ => return None,
+            };
+            let named: &str = setting.path()?;
+            (own.ask("folder", named)?.is_empty() && own.folder(usual).next().is_some()).then(|| {
+                let text: String = format!("{part} looks for the CNI in {named}, and its files are in {usual}");
+                Cause::new("cni-folder", text, replace(&case, setting, named, usual)).at(setting)
+            })
+        })
+    })
 }
 
 pub fn addresses(case: &Case<'_>) -> Option<Cause> {
@@ -304,7 +272,9 @@ pub fn addresses(case: &Case<'_>) -> Option<Cause> {
         let now: String = case.own.main_address();
         let has_moved: bool = case.settings.iter().filter(|other| other.value.contains(&lost)).count() > 1;
         let hint: String = match has_moved {
-            true => format!("give the node {lost} again: its certificates and its etcd member have that address too"),
+            true => format!(
+"its certificates and its etcd member have {lost}, so make that its static address; if no other machine has it, this adds it until the next boot, {}",
+on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart kubelet", quoted(case.own.interface(&now)?)))),
             false if is_slip(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
             false => format!(
                 "give the node that address again; or to use {now}, {}",

@@ -1,10 +1,10 @@
 //! The states of units, and what the kubelet and its runtime have to agree on.
 
-use super::{Cause, names::restore};
+use super::{Cause, lost::restore};
 use crate::health::{
     Link, Repair,
     case::Case,
-    chain::{State, Symptom},
+    chain::State,
     parts::{CONFIG, FLAGS, KUBECONFIG, KUBELET, Part},
     reading::Entry,
     settings::{Setting, is_slip},
@@ -44,7 +44,14 @@ pub fn not_installed(case: &Case<'_>) -> Option<Cause> {
     let install: String = format!("install the package of {name} again on node {}", case.own.node);
     Some(match unit.get("LoadState") {
         "loaded" => return None,
-        "not-found" => Cause::new("no-unit", format!("the unit {name}.service does not exist"), install),
+        "not-found" => {
+            let of_peer: Option<&str> = case.peer().and_then(|peer| Some(peer.unit(name)?.get("FragmentPath")));
+            Cause::new(
+                "no-unit",
+                format!("the unit {name}.service does not exist"),
+                of_peer.map_or(install, |file| restore(case, file)),
+            )
+        }
         // systemd takes an empty file as a mask.
         "masked" if case.own.entry(file)?.defect().is_some() => {
             Cause::new("no-unit", format!("{file} is empty"), restore(case, file)).about(file)
@@ -86,7 +93,7 @@ pub fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
         .find(|file| file.ends_with("/10-kubeadm.conf"));
     let hint: String = known.map_or_else(
         || format!("install the package kubeadm again on node {}", case.own.node),
-        |file| restore(case, &file),
+        |file| restore(&case.about(KUBELET), &file),
     );
     Some(Cause::new(
         "no-drop-in",
@@ -180,8 +187,7 @@ pub fn cgroups_of_containerd(case: &Case<'_>) -> Option<Cause> {
     own.ask("version", "containerd")?
         .split(' ')
         .find(|word| word.trim_start_matches('v').starts_with("1."))?;
-    let symptom = Symptom::new(Link::Runtime, containerd, State::Unfit, "");
-    let runtime = Case::new(own, case.others, &symptom);
+    let runtime: Case<'_> = case.about(containerd);
     let setting: &Setting = runtime
         .with_value("SystemdCgroup", "false")
         .filter(|_| runtime.with_value("SystemdCgroup", "true").is_none())?;

@@ -20,7 +20,14 @@ pub fn broken_links(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 .filter(adds_to_etcd)
                 .map(|fault| fault.finding("N1", node)),
         );
-        if let Some(why) = &plane.unexamined {
+        // A control plane works without new pods.
+        let of_network = plane.health.fault.iter().filter(|fault| fault.link == Link::PodNetwork);
+        findings.extend(of_network.map(|fault| Finding {
+            level: Level::Warn,
+            ..fault.finding("N1", node)
+        }));
+        let unread: Option<&str> = plane.health.unread.filter(|_| local.kubelet == "active");
+        if let Some(why) = plane.unexamined.as_deref().or(unread) {
             let evidence: String = format!("cannot examine the kubelet and the static pods of node {node}: {why}");
             findings.push(Finding::new("N1", Level::Warn, evidence));
         }

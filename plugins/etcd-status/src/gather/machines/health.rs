@@ -5,12 +5,12 @@ use std::time::Duration;
 use futures::future::join_all;
 use tokio::{net::TcpStream, time::timeout};
 use upkeep::{
-    health::{Link, View, examine},
+    health::{View, examine},
     ssh::{Host, Hosts},
 };
 
 use crate::{
-    facts::{Local, Machine, control_plane::API_SERVER},
+    facts::{Local, Machine},
     gather::parse,
 };
 
@@ -38,11 +38,6 @@ pub async fn add(machines: &mut [Machine], hosts: &Hosts, view: &View) {
             Ok(health) => plane.health = health,
             Err(error) => plane.unexamined = Some(error.to_string()),
         }
-        // Without a cause on the node, a server that the user does not reach is a matter of W1.
-        plane
-            .health
-            .fault
-            .take_if(|fault| fault.link == Link::Access && fault.component == API_SERVER && !fault.needs_user());
     });
     join_all(each).await;
 }

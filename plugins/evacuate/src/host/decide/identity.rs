@@ -1,7 +1,7 @@
 //! Whether SSH has reached the machine of the node, and which role it has. A kubelet writes its own address, and an
 //! address can have moved.
 
-use upkeep::{Error, Result, ssh::HostError};
+use upkeep::{Error, Result, ssh::HostError, ui::command};
 
 use super::Case;
 use crate::{
@@ -60,6 +60,28 @@ impl Case<'_> {
             None if !is_saved && !has_name => Err(wrong(format!("a machine with the name {}", machine.hostname))),
             _ => Ok(machine),
         }
+    }
+
+    /// Only the stopped control plane of a `kubeadm init` gets a command, and that deletes nothing.
+    pub(super) fn other_cluster(&self, machine: &Machine) -> Error {
+        let error: Error = self
+            .refusal("its machine has the CA of another cluster")
+            .hint("check the context");
+        if !machine.files.contains("pki/ca.key") {
+            return error.hint("to take the machine from that cluster, run --reset with its context first");
+        }
+        if machine.holder.may_serve_control_plane() || machine.has_unclear_etcd {
+            return error.hint(
+                "that cluster can be in use; for its content, on the node, as root: 'kubectl \
+                 --kubeconfig=/etc/kubernetes/admin.conf get nodes,pods -A'; only if it is a mistake, run kubeadm reset there",
+            );
+        }
+        let data: Option<String> = machine.has_etcd_data.then(|| format!("{}/member", machine.etcd_folder));
+        let moved: String = command("mv", data.as_deref().into_iter().chain(["/etc/kubernetes"]));
+        error.hint(format!(
+            "that cluster does not run here; if it is from a mistaken kubeadm init, move it aside; on the node, as root: \
+             'systemctl stop kubelet && {moved} $(mktemp -d /root/other-cluster.XXXXXX) && mkdir -m 755 /etc/kubernetes'"
+        ))
     }
 
     fn unread(&self, error: &HostError) -> Error {

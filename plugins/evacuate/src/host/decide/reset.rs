@@ -182,6 +182,13 @@ impl Case<'_> {
                     command("docker rename", [name.as_str(), &name.replace("k8s_", "k8s-")])
                 )));
         }
+        if !reports
+            && !machine.has_etcd_service
+            && !machine.ca.is_empty()
+            && !shares_certificate(&machine.ca, &self.kubeadm.ca)
+        {
+            return Err(self.other_cluster(machine));
+        }
         let (why, hint) = if machine.has_etcd_service || (has_etcd && !(has_own_etcd && self.kubeadm.has_own_etcd)) {
             (
                 "it has an etcd that kubeadm does not manage",
@@ -198,13 +205,6 @@ impl Case<'_> {
             (
                 "an etcd member with another name has its address",
                 "check that member, and remove it with kubectl etcd-status",
-            )
-        } else if !reports && !machine.ca.is_empty() && !shares_certificate(&machine.ca, &self.kubeadm.ca) {
-            (
-                "its machine has the CA of another cluster",
-                "check the context; only if that cluster is a mistake, save and delete it on the node, as root: '(umask 077; \
-                 tar -czf /root/other-cluster.$(date +%s).tar.gz --ignore-failed-read /etc/kubernetes /var/lib/etcd; [ $? -lt 2 ]) \
-                 && kubeadm reset --force'",
             )
         } else if machine.has_unclear_etcd {
             (

@@ -2,7 +2,9 @@
 
 mod steps;
 
-use super::{images::means, reboot::missing, *};
+use upkeep::images::{Image, Images, means};
+
+use super::{reboot::missing, *};
 use crate::{host::facts::*, rules::host::Operation};
 
 fn node(name: &str) -> Node {
@@ -343,17 +345,12 @@ fn the_checks_of_kubeadm_have_to_finish() {
 #[test]
 fn a_digest_proves_no_pull_in_the_containerd_store_of_docker() {
     for (hides_origin, wanted) in [(false, None), (true, Some("imported"))] {
-        let image = Image {
-            tags: vec!["built:1".to_owned()],
-            digests: vec!["built@sha256:ab".to_owned()],
-            ..Image::default()
-        };
-        let images = Images {
-            all: vec![image],
-            pause: vec!["pause".to_owned()],
-            hides_origin,
-            ..Images::default()
-        };
+        let (mut image, mut images) = (Image::default(), Images::default());
+        image.tags = vec!["built:1".to_owned()];
+        image.digests = vec!["built@sha256:ab".to_owned()];
+        images.all = vec![image];
+        images.pause = vec!["pause".to_owned()];
+        images.hides_origin = hides_origin;
         let judged = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| case.judge(images));
         assert_eq!(judged.unwrap()[0].kept_because, wanted);
     }

@@ -98,6 +98,16 @@ issue() { # their names in kubeadm; data: the configuration
 	for name; do logged kubeadm init phase certs "$name" --config "$work/config"; done
 }
 
+# kubeadm would wait four minutes for a kubelet that exits at each start.
+watch_kubelet() {
+	paused=0
+	while sleep 1 && [ -e "$work/kubeadm.pid" ]; do
+		[ -s /var/lib/kubelet/config.yaml ] && systemctl show -p SubState kubelet | grep -q auto-restart || continue
+		paused=$((paused + 1))
+		[ $paused -lt 25 ] || { echo 'error: the kubelet exits at each start' >>"$work/log" && kill -KILL "$(cat "$work/kubeadm.pid")"; }
+	done
+}
+
 # The token is only in memory and in files below /run, never in the arguments of a program.
 join() { # the configuration, the kubeconfig for discovery, a flag, the arguments of the functions above, and patches as NAME=JSON
 	keep_kubelet_files "$4"
@@ -109,20 +119,11 @@ join() { # the configuration, the kubeconfig for discovery, a flag, the argument
 	flag=$3 server=$5
 	shift 5
 	for patch; do printf '%s\n' "${patch#*=}" >"patches/${patch%%=*}+json.json" || exit; done
-	logged kubeadm join --config config ${flag:+"$flag"}
+	: >kubeadm.pid
+	watch_kubelet </dev/null >/dev/null 2>&1 7>&- 9>&- &
+	logged sh -c 'echo $$ >kubeadm.pid && exec kubeadm join --config config "$@"' join ${flag:+"$flag"}
+	rm kubeadm.pid
 	keep_server "$server"
 	find /etc/kubernetes /var/lib/kubelet/pki /var/lib/kubelet/*.* -xdev -type f | while read -r file; do flush "$file"; done
 	mark joined
-}
-
-# The next reading shows what is left.
-remove_images() { # IDs
-	find_socket
-	for id; do
-		if has_crictl; then
-			crictl --timeout 120s rmi "$id"
-		else
-			case $id in sha256:*) cri RemovePrefixedImage "${id#*:}" ;; *) cri RemoveImage "$id" ;; esac
-		fi 2>&1 >/dev/null | tail -n 1
-	done
 }

@@ -1,18 +1,18 @@
 //! Reads and changes the machine of a node by SSH.
 
 mod boot;
-mod images;
 pub mod parse;
 
 use std::time::Duration;
 
 use upkeep::{
     Error,
+    images::{self, Images},
     maintenance::Permit,
     ssh::{Host, HostError, Script, sections},
 };
 
-use super::facts::{Images, Machine, Manifests, Proofs};
+use super::facts::{Machine, Manifests, Proofs};
 use crate::rules::host::{HostOptions, Operation};
 
 const READ: Script = Script::on_node(concat!(

@@ -228,7 +228,11 @@ fn just_reported(node: &Node, ago: i64) -> Finding {
 fn not_to_be_removed(node: &Node) -> Finding {
     let name = &node.name;
     let evidence = format!("node/{name} is unreachable: deleting it would force-delete pods that may still run there");
-    refusal("node-silent", node, evidence, CONFIRM)
+    let hint: String = format!(
+        "{CONFIRM}; if it is on, {} says why",
+        upkeep::health::repair_command(name)
+    );
+    refusal("node-silent", node, evidence, hint)
 }
 
 fn unheard(node: &Node, verb: &str, resource: &str, delete: bool) -> Finding {

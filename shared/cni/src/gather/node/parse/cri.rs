@@ -1,7 +1,7 @@
 //! The answers of a container runtime to curl, on nodes without crictl: gRPC messages of `runtime.v1`, in Base64.
 
-use base64::{Engine as _, engine::general_purpose::STANDARD};
 use prost::Message;
+pub use upkeep::machine::cri_answer as decode;
 
 use crate::facts::Sandbox;
 
@@ -105,22 +105,6 @@ pub fn status(sandboxes: &mut [Sandbox], text: &str) {
         sandbox.is_on_host_network = status
             .linux
             .and_then(|linux| Some(linux.namespaces?.options?.network == NODE));
-    }
-}
-
-/// Reads an answer of the function `cri` of [`upkeep::machine`]. A failed call prints nothing, which must not look like an empty list.
-///
-/// # Errors
-/// The answer is incomplete.
-pub fn decode<T: Message + Default>(text: &str) -> Result<T, String> {
-    let bytes = STANDARD
-        .decode(text.replace('\n', ""))
-        .map_err(|error| error.to_string())?;
-    match bytes.split_first_chunk::<5>() {
-        Some(([0, length @ ..], message)) if u32::from_be_bytes(*length) as usize == message.len() => {
-            T::decode(message).map_err(|error| error.to_string())
-        }
-        _ => Err("the container runtime sent no complete answer".to_owned()),
     }
 }
 

@@ -2,10 +2,9 @@
 
 use prost::Message;
 use serde::{Deserialize, Deserializer, de::DeserializeOwned};
-use upkeep_cni::gather::node::cri_answer;
 
-use super::parse::text;
-use crate::host::facts::{Image, Images};
+use super::{Image, Images};
+use crate::{machine::cri_answer, ssh::sections};
 
 #[derive(Message, Deserialize)]
 struct ImageList {
@@ -53,9 +52,18 @@ fn answer<T: Message + Default + DeserializeOwned>(text: &str) -> Result<T, Stri
     }
 }
 
+/// Takes the output of the shell function `images`.
+///
+/// # Errors
+/// The output is incomplete.
 pub fn parse(output: &[u8]) -> Result<Images, String> {
-    let ImageList { images } = answer(&text(output, "images"))?;
-    let ContainerList { containers } = answer(&text(output, "containers"))?;
+    let all = sections(output);
+    let text = |kind: &str| {
+        let section = all.iter().find(|section| section.kind == kind);
+        String::from_utf8_lossy(section.map_or(&[], |section| section.content.trim_ascii()))
+    };
+    let ImageList { images } = answer(&text("images"))?;
+    let ContainerList { containers } = answer(&text("containers"))?;
     // Docker has these placeholders for an image without a name.
     let real = |names: Vec<String>| names.into_iter().filter(|name| !name.starts_with("<none>")).collect();
     let image = |listed: Listed| Image {
@@ -70,9 +78,9 @@ pub fn parse(output: &[u8]) -> Result<Images, String> {
         used: containers
             .into_iter()
             .map(|container| container.image_ref)
-            .chain(text(output, "docker").split_whitespace().map(str::to_owned))
+            .chain(text("docker").split_whitespace().map(str::to_owned))
             .collect(),
-        hides_origin: text(output, "docker-store").contains("io.containerd.snapshotter"),
-        pause: text(output, "pause").lines().map(str::to_owned).collect(),
+        hides_origin: text("docker-store").contains("io.containerd.snapshotter"),
+        pause: text("pause").lines().map(str::to_owned).collect(),
     })
 }

@@ -1,0 +1,166 @@
+//! Disks that are full or read-only, and the images that can make room.
+
+use super::Cause;
+use crate::{
+    health::{
+        Reading, Repair, View,
+        case::Case,
+        chain::State,
+        objects::{node_object, pod_fields},
+        parts::{KUBELET, MANIFESTS},
+        steps::on_node,
+        system::Disk,
+    },
+    images::{self, Image, Images},
+    ui::{human_bytes, quoted},
+};
+
+/// Where the runtimes write by default.
+const IMAGES: [&str; 3] = ["/var/lib/containerd", "/var/lib/docker", "/var/lib/containers"];
+/// Where the kubelet and etcd write.
+const FOLDERS: [&str; 4] = ["/var/lib/kubelet", "/var/lib/etcd", "/var/log/pods", "/run"];
+const LEAST_BYTES: u64 = 4 << 20;
+const LEAST_INODES: u64 = 16;
+
+fn image_folders(own: &Reading) -> Vec<String> {
+    let settings = own.runtimes().into_iter().flat_map(|part| own.settings(part));
+    let moved = settings.filter(|setting| ["root", "data-root"].contains(&setting.key.trim_start_matches('-')));
+    moved
+        .map(|setting| setting.value)
+        .chain(IMAGES.map(str::to_owned))
+        .collect()
+}
+
+fn disks(own: &Reading) -> Vec<Disk<'_>> {
+    let moved: Option<String> = own.setting(KUBELET, "--root-dir").map(|setting| setting.value);
+    let folders = image_folders(own)
+        .into_iter()
+        .chain(moved)
+        .chain(FOLDERS.map(str::to_owned));
+    folders
+        .filter_map(|folder| own.disk(&folder))
+        .filter(|disk| disk.size > 0)
+        .collect()
+}
+
+/// One that takes no more writes.
+pub fn failed_disk(own: &Reading) -> Option<Disk<'_>> {
+    let has_failed = |disk: &Disk<'_>| {
+        disk.is_read_only || disk.free < LEAST_BYTES || (disk.inodes > 0 && disk.free_inodes < LEAST_INODES)
+    };
+    disks(own).into_iter().find(has_failed)
+}
+
+fn percent(free: u64, all: u64) -> u64 {
+    free.saturating_mul(100).checked_div(all).unwrap_or(100)
+}
+
+pub fn full(case: &Case<'_>) -> Option<Cause> {
+    let own: &Reading = case.own;
+    let fullest = || {
+        let left = |disk: &Disk<'_>| percent(disk.free, disk.size).min(percent(disk.free_inodes, disk.inodes));
+        // The kubelet keeps the condition for five minutes after its cause.
+        disks(own)
+            .into_iter()
+            .min_by_key(left)
+            .filter(|disk| left(disk) < 20 && case.symptom.state == State::DiskPressure)
+    };
+    let disk: Disk<'_> = failed_disk(own).or_else(fullest)?;
+    let mount: String = quoted(disk.mount);
+    if disk.is_read_only {
+        let hint: String = format!(
+            "check the disk before you mount it again; {}",
+            on_node(&own.node, "journalctl -k -p err -n 20")
+        );
+        return Some(
+            Cause::new(
+                "read-only-disk",
+                format!("the file system at {mount} is read-only"),
+                hint,
+            )
+            .of_host(),
+        );
+    }
+    let has_images: bool = image_folders(own)
+        .iter()
+        .filter_map(|folder| own.disk(folder))
+        .any(|other| other.mount == disk.mount);
+    let unused: Option<Vec<Image>> = has_images.then(|| unused_images(own)).flatten();
+    let prune: Option<Repair> = unused.filter(|images| !images.is_empty()).map(Repair::PruneImages);
+    let usage = |flag: &str| on_node(&own.node, &format!("du -xS {flag} {mount} | sort -h | tail"));
+    if percent(disk.free_inodes, disk.inodes) < percent(disk.free, disk.size) {
+        let text: String = format!(
+            "the disk at {mount} is full: {} of {} inodes are free",
+            disk.free_inodes, disk.inodes
+        );
+        return Some(
+            Cause::new(
+                "full-disk",
+                text,
+                format!("delete files; to find them, {}", usage("--inodes")),
+            )
+            .of_host()
+            .repaired_by(prune),
+        );
+    }
+    let text: String = format!(
+        "the disk at {mount} is full: {} of {} are free",
+        human_bytes(disk.free),
+        human_bytes(disk.size)
+    );
+    let cause = Cause::new(
+        "full-disk",
+        text,
+        format!(
+            "free space, or enlarge the disk; for its largest folders, {}",
+            usage("-h")
+        ),
+    );
+    let largest = own
+        .ask("largest", disk.mount)
+        .unwrap_or_default()
+        .lines()
+        .filter_map(|line| {
+            let (size, path) = line.split_once(' ')?;
+            Some(format!(
+                "{path} has {}",
+                human_bytes(size.parse::<u64>().ok()?.saturating_mul(1024))
+            ))
+        });
+    Some(largest.fold(cause.of_host().repaired_by(prune), |cause, line| cause.showing(&line)))
+}
+
+impl Reading {
+    /// A request would start a stopped Docker.
+    pub(in crate::health) fn images(&self) -> Option<Images> {
+        self.process(*self.runtimes().last()?)?;
+        images::parse(self.ask("images", "")?.as_bytes()).ok()
+    }
+}
+
+/// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
+pub fn unused_images(own: &Reading) -> Option<Vec<Image>> {
+    // After a drain, the images of its pods look unused.
+    if node_object(own, &View::default()).is_some_and(|node| node["spec"]["unschedulable"] == true) {
+        return None;
+    }
+    let mut images: Images = own
+        .images()
+        .filter(|images| images.protects_pause(&[]) && !images.used.is_empty())?;
+    let manifests: Vec<String> = own
+        .folder(MANIFESTS)
+        .map(|name| format!("{MANIFESTS}/{name}"))
+        .collect();
+    let of_manifests = own
+        .settings_in(&manifests)
+        .into_iter()
+        .filter(|setting| setting.key == "image");
+    images.used.extend(of_manifests.map(|setting| setting.value));
+    images
+        .used
+        .extend(pod_fields(own).into_iter().map(|(_, value)| value.to_owned()));
+    let mut unused: Vec<Image> = images.all.clone();
+    unused.retain(|image| images::kept(image, &images, &[]).is_none());
+    unused.sort_by(|one, other| one.id.cmp(&other.id));
+    Some(unused)
+}

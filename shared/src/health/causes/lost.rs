@@ -1,0 +1,120 @@
+//! How a missing file returns: from a copy, from the settings of the cluster, or from another node.
+
+use crate::{
+    health::{
+        Reading,
+        case::Case,
+        leads::stored_configuration,
+        parts::{API_SERVER, CONFIG, CONTROLLERS, ETCD, KUBECONFIG, MANIFESTS, Part},
+        reading::Entry,
+        settings::HIDDEN,
+        steps::{on_node, then_restart},
+        system::authority,
+    },
+    ui::{command, quoted},
+};
+
+pub fn restore(case: &Case<'_>, path: &str) -> String {
+    let own: &Reading = case.own;
+    let (folder, name) = path.rsplit_once('/').unwrap_or_default();
+    let places = [folder, "/etc/kubernetes", "/root"].into_iter();
+    let copies = places.flat_map(|place| {
+        own.folder(place)
+            .filter(|other| other.starts_with(name))
+            .map(move |other| format!("{place}/{other}"))
+    });
+    // The copies of the hints have the content from before a correction.
+    let is_ours = |copy: &str| copy.starts_with("/root/") && copy.rsplit('.').next().is_some_and(|end| end.len() == 10);
+    let usable = copies.filter(|copy| !is_ours(copy) && matches!(own.entry(copy), Some(Entry::File | Entry::Program)));
+    if let Some(copy) = usable.max_by_key(|copy| own.changed(copy)) {
+        return format!(
+            "if {copy} is its copy, {}",
+            then_restart(case, &command("cp -p", [copy.as_str(), path]))
+        );
+    }
+    if path == CONFIG
+        && let Some((map, _)) = stored_configuration(own)
+    {
+        let line: String = format!(
+            "kubectl --kubeconfig={KUBECONFIG} -n kube-system get configmap/{} -o jsonpath={{.data.kubelet}} >{CONFIG}",
+            quoted(&map)
+        );
+        return format!(
+            "to write it from the settings of the cluster, {}",
+            then_restart(case, &line)
+        );
+    }
+    if folder == MANIFESTS {
+        return manifest(case);
+    }
+    from_peer(case, path).unwrap_or_else(|| match case.others.iter().find(|other| other.has(path)) {
+        Some(other) => format!(
+            "restore {path} from a backup or its package; node {} has such a file",
+            other.node
+        ),
+        None => format!("restore {path} from a backup or its package"),
+    })
+}
+
+/// Only for a file of a unit that has no secret, and nothing that belongs to the other node.
+fn from_peer(case: &Case<'_>, path: &str) -> Option<String> {
+    let Part::Unit(unit) = case.part else { return None };
+    let peer: &Reading = case.peer()?;
+    peer.start_files(case.part)
+        .iter()
+        .find(|file| *file == path && quoted(path) == path)?;
+    let content: &str = peer.file(path).filter(|content| !content.is_empty())?;
+    let is_general: bool = [HIDDEN, "--node-ip", "--hostname-override", "--provider-id"]
+        .iter()
+        .all(|part| !content.contains(part));
+    let (there, here) = (&peer.login, &case.own.login);
+    is_general.then(|| {
+        format!(
+            "to copy it from node {}, on this machine: '{there}cat {path} | {here}install -Dm644 /dev/stdin {path} && \
+             {here}systemctl daemon-reload && {here}systemctl restart {unit}'",
+            peer.node
+        )
+    })
+}
+
+fn manifest(case: &Case<'_>) -> String {
+    let name: Option<&str> = case.part.name().strip_prefix("kube-");
+    let phase: String = name.map_or("etcd local".to_owned(), |name| format!("control-plane {name}"));
+    let write: String = format!("kubeadm init phase {phase}");
+    let step: String = match api_server_flags(case.own) {
+        _ if CONTROLLERS.contains(&case.part) => {
+            let line: String = format!(
+                "f=$(mktemp) && kubectl --kubeconfig={KUBECONFIG} -n kube-system get configmap/kubeadm-config \
+                 -o jsonpath={{.data.ClusterConfiguration}} >$f && {write} --config=$f"
+            );
+            format!(
+                "to write one from the settings of the cluster, {}",
+                on_node(&case.own.node, &line)
+            )
+        }
+        Some(flags) if case.part == API_SERVER => format!(
+            "to write one that lacks your own flags, such as those for encryption and audits, {}",
+            on_node(&case.own.node, &command(&write, flags.iter().map(String::as_str)))
+        ),
+        _ => format!("'{write} --config=FILE' writes one from the configuration of your cluster"),
+    };
+    format!("recover returns a moved manifest; if there is none: {step}")
+}
+
+/// The settings of the cluster cannot be read without an API server, but the controller manager has the main ones.
+fn api_server_flags(own: &Reading) -> Option<[String; 5]> {
+    let manager: Part = own.static_pods().contains(&ETCD).then_some(CONTROLLERS[0])?;
+    let image: String = own.setting(manager, "image")?.value;
+    let (repository, version) = image.split_once("/kube-controller-manager:")?;
+    let (address, port) = authority(&own.server(manager)?.value).filter(|(address, _)| own.is_own(address))?;
+    Some([
+        format!("--apiserver-advertise-address={address}"),
+        format!("--apiserver-bind-port={port}"),
+        format!("--image-repository={repository}"),
+        format!("--kubernetes-version={version}"),
+        format!(
+            "--service-cidr={}",
+            own.setting(manager, "--service-cluster-ip-range")?.value
+        ),
+    ])
+}

@@ -1,0 +1,79 @@
+//! The objects of a node in the API, as its kubelet reads them.
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use super::{
+    Reading, View,
+    parts::{KUBECONFIG, KUBELET},
+};
+
+/// In seconds. A kubelet renews its Lease every 10.
+const HEARTBEAT: i64 = 25;
+
+/// The argument of a question for the API server. Nothing if that does not answer.
+fn request(own: &Reading, path: &str) -> Option<String> {
+    let kubeconfig: String = own.kubeconfig(KUBELET).unwrap_or_else(|| KUBECONFIG.to_owned());
+    if let Some(server) = own.server(KUBELET) {
+        own.request(&format!("{}/livez", server.value))?.ok()?;
+    }
+    Some(format!("{path} {kubeconfig}"))
+}
+
+pub(super) fn object(own: &Reading, path: &str) -> Option<Value> {
+    let answer = own.outcome("api", &request(own, path)?)?;
+    serde_json::from_str(answer.text.lines().last()?).ok()
+}
+
+pub(super) fn node_object(own: &Reading, view: &View) -> Option<Value> {
+    view.node
+        .clone()
+        .or_else(|| object(own, &format!("/api/v1/nodes/{}", own.registered_name()?)))
+}
+
+pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
+    node["status"]["conditions"]
+        .as_array()?
+        .iter()
+        .find(|condition| condition["type"] == kind)
+}
+
+/// A node stays Ready for a while after its kubelet has stopped reporting. Its Lease shows that earlier.
+pub(super) fn has_stale_lease(own: &Reading) -> Option<bool> {
+    let leases: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+    let lease: Value = object(own, &format!("{leases}/{}", own.registered_name()?))?;
+    let renewed: Timestamp = lease["spec"]["renewTime"].as_str()?.parse().ok()?;
+    let allowed: i64 = HEARTBEAT.max(lease["spec"]["leaseDurationSeconds"].as_i64()? / 2);
+    Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))
+}
+
+/// The keys and values that `ask_pods` keeps, in their order. Empty if they are unread.
+pub(super) fn pod_fields(own: &Reading) -> Vec<(&str, &str)> {
+    let answer: Option<&str> = own.registered_name().and_then(|name| {
+        own.ask(
+            "pods",
+            &request(
+                own,
+                &format!("/api/v1/pods?resourceVersion=0&fieldSelector=spec.nodeName={name}"),
+            )?,
+        )
+    });
+    answer
+        .unwrap_or_default()
+        .lines()
+        .filter_map(|line| line.trim_matches('"').split_once("\":\""))
+        .collect()
+}
+
+/// When the kubelet has accepted its latest pod, if that is still Pending.
+pub(super) fn pending_since(own: &Reading) -> Option<i64> {
+    let fields: Vec<(&str, &str)> = pod_fields(own);
+    let starts = fields.windows(2).filter_map(|pair| match pair {
+        [("phase", phase), ("startTime", time)] => Some((time.parse::<Timestamp>().ok()?.as_second(), *phase)),
+        _ => None,
+    });
+    starts
+        .max()
+        .filter(|(_, phase)| *phase == "Pending")
+        .map(|(time, _)| time)
+}
