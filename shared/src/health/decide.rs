@@ -7,7 +7,8 @@ use super::{
     case::Case,
     causes::{self, Cause},
     chain::{self, State, Symptom},
-    leads, logs,
+    leads::{self, Difference},
+    logs,
     objects::{condition, node_object},
     parts::{API_SERVER, ETCD, KUBELET, Part},
     steps::{align, on_node, plugin},
@@ -142,6 +143,9 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
     let Some(cause) = causes::first(case) else {
         return unexplained(case, view);
     };
+    // A message can be the effect of a misspelt key, which the program ignores.
+    let lacks_setting: bool = cause.file.is_none() && cause.repair.is_none() && cause.link.is_none() && case.is_down();
+    let differences: &[Difference] = if lacks_setting { case.differences() } else { &[] };
     let Cause {
         id,
         file,
@@ -162,7 +166,12 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         },
         file,
         evidence,
-        leads: Vec::new(),
+        leads: differences
+            .iter()
+            .filter(|one| one.is_slip())
+            .take(1)
+            .map(Difference::text)
+            .collect(),
         hint,
         outlook: Outlook::Lasts,
         repair,

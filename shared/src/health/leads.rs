@@ -132,6 +132,8 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
         found.retain(|one| match &one.own {
             own if is_kubeconfig => one.is_slip() || own.as_ref().is_some_and(|own| own.key == "server"),
             Some(own) if source == DEFAULTS => !is_choice(own) && (own.key != "image" || one.is_slip()),
+            // kubeadm fills it in on each node.
+            Some(own) if own.key == "containerRuntimeEndpoint" => case.peer().is_some(),
             _ => true,
         });
         all.extend(found);

@@ -128,6 +128,30 @@ fn an_error_names_its_setting_until_the_file_changes() {
 }
 
 #[test]
+fn a_name_that_is_ignored_gets_its_line_and_its_edit() {
+    let unit: &str = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
+    for (file, right, wrong) in [
+        (unit, "KUBELET_CONFIG_ARGS", "KUBELET_CONFG_ARGS"),
+        (unit, "EnvironmentFile", "EnviromentFile"),
+        ("/etc/kubernetes/kubelet.conf", "server:", "sever:"),
+    ] {
+        let fault: Fault = Recorded::open("invalid-setting")
+            .replace(&format!("file {file}"), right, wrong)
+            .fault();
+        assert!(
+            fault.evidence[0].starts_with(file) && fault.hint.contains(&format!("|{wrong}|{right}|")),
+            "{fault:?}"
+        );
+    }
+}
+
+#[test]
+fn a_node_without_curl_is_not_healthy() {
+    let diagnosis: Diagnosis = Recorded::open("control-plane").set("program curl", "").diagnose();
+    assert!(diagnosis.unread.unwrap().contains("curl"));
+}
+
+#[test]
 fn a_cut_answer_causes_no_panic() {
     let questions: Vec<String> = Recorded::open("invalid-setting").own.answers.into_keys().collect();
     for question in questions {

@@ -33,7 +33,7 @@ pub fn seeds(site: &Site) {
     for seed in std::env::var("SEED").unwrap_or("1".to_owned()).split_whitespace() {
         let seed: u64 = seed.parse().expect("SEED has numbers");
         let mut dice = Dice(seed);
-        let node: &str = dice.pick(&["cp1", "w1"]);
+        let node: &str = dice.pick(&["cp1", "w1", "w2"]);
         let damage: Damage = Damage::choose(site, node, &mut dice);
         eprintln!("\nseed {seed} on {node}: {}", damage.apply);
         site.mark();
@@ -59,10 +59,10 @@ fn score(site: &Site, node: &str, damage: &Damage) -> Score {
     let (first, repair): (String, Ran) = match node {
         "cp1" => {
             let finding: Value = site.etcd("-o json").json()["findings"][0].take();
-            (
-                finding["evidence"].as_str().unwrap_or_default().to_owned(),
-                site.etcd("recover --yes"),
-            )
+            let first: &str = finding["evidence"].as_str().unwrap_or_default();
+            // Without a known cause, it would wait minutes for a start.
+            let limit: &str = if first.contains("a guess:") { "15s" } else { "3m" };
+            (first.to_owned(), site.etcd(&format!("recover --yes --wait={limit}")))
         }
         _ => {
             let ran: Ran = site.evacuate(&format!("{node} --repair --yes"));

@@ -197,8 +197,5 @@ pub fn mistaken_init(site: &Site) {
     let refused: Ran = site.run(&site.rejoin_line("w1")).expect(3);
     site.follow_hint("w1", refused.says("the CA of another cluster"));
     site.rejoin("w1");
-    site.sh(
-        "w1",
-        "cd /root/other-cluster.*; test -s kubernetes/pki/ca.key -a -d member",
-    );
+    site.sh("w1", "cd /root/other-cluster.*; test -s pki/ca.key -a -d member");
 }

@@ -88,7 +88,11 @@ impl Runner<'_> {
     /// The cause comes before the steps and the waits. Without a quorum, an unexplained fault is an effect of that.
     pub(super) fn show_faults(&mut self) {
         let cluster = self.cluster();
-        let is_cause = |fault: &&Fault| fault.outlook == Outlook::Lasts || cluster.margin().has_quorum();
+        let is_cause = |fault: &&Fault| match fault.outlook {
+            Outlook::Lasts => true,
+            Outlook::Settles if fault.evidence.is_empty() => false,
+            _ => cluster.margin().has_quorum(),
+        };
         for node in cluster
             .control_plane()
             .filter(|_| matches!(self.operation, Operation::Recover))

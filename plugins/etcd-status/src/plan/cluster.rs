@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use upkeep::{Error, Result, endpoint::Clients, ssh::HostError};
+use upkeep::{Error, Result, endpoint::Clients, health::Link, ssh::HostError};
 use upkeep_etcd::{Id, Member, Version, metrics::Alarm, quorum::Margin};
 
 use super::refusal;
@@ -212,6 +212,15 @@ impl Cluster {
 
     pub fn no_access(&self) -> Error {
         let error = Error::failed("cannot query enough members of etcd");
+        let faults = self
+            .nodes
+            .iter()
+            .filter_map(|node| Some((&node.name, node.local.control_plane.lasting_fault(Link::ApiServer)?)));
+        let error = faults.fold(error, |error, (node, fault)| {
+            error
+                .caused_by(format!("node {node}: {}", fault.text()))
+                .hint(&fault.hint)
+        });
         let error = self
             .access
             .iter()

@@ -61,7 +61,13 @@ impl Planner<'_> {
         // With swap on, it is active for a moment at each try.
         let is_down: bool = !["active", ""].contains(&node.local.kubelet.as_str())
             || (node.local.control_plane.health.swap != Swap::Harmless && !node.local.is_running);
+        // systemd already tries again, and this run has changed nothing that could help.
+        let is_in_vain: bool = self.tasks(node).is_empty()
+            && node.local.control_plane.fault().is_some_and(|fault| {
+                fault.link <= Link::Kubelet && fault.outlook == Outlook::Crashes && fault.repair.is_none()
+            });
         if is_down
+            && !is_in_vain
             && self.kubelet_obstacle(node).is_none()
             && !self.tasks(node).iter().any(|task| task.starts_kubelet())
         {

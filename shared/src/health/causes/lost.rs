@@ -98,7 +98,7 @@ fn manifest(case: &Case<'_>) -> String {
         ),
         _ => format!("'{write} --config=FILE' writes one from the configuration of your cluster"),
     };
-    format!("recover returns a moved manifest; if there is none: {step}")
+    format!("if recover finds no moved manifest: {step}")
 }
 
 /// The settings of the cluster cannot be read without an API server, but the controller manager has the main ones.

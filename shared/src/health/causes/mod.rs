@@ -9,6 +9,7 @@ mod lost;
 pub mod messages;
 pub mod names;
 pub mod network;
+mod spelling;
 mod units;
 
 use super::{Link, Repair, case::Case, settings::Setting};
@@ -32,6 +33,7 @@ const RULES: &[Rule] = &[
     messages::rejected_flag,
     units::disabled_cri,
     names::socket,
+    spelling::in_kubeconfig,
     documents::references,
     units::not_joined,
     units::cgroup_driver,
@@ -50,7 +52,9 @@ const RULES: &[Rule] = &[
     network::other_server,
     network::silent_etcd,
     network::proxy,
+    spelling::in_unit,
     messages::known,
+    spelling::of_flag,
     messages::named_setting,
     units::lost_flags,
     units::cgroups_of_containerd,

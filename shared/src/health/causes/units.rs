@@ -1,13 +1,13 @@
 //! The states of units, and what the kubelet and its runtime have to agree on.
 
-use super::{Cause, lost::restore};
+use super::{Cause, lost::restore, spelling};
 use crate::health::{
     Link, Repair,
     case::Case,
     chain::State,
     parts::{CONFIG, FLAGS, KUBECONFIG, KUBELET, Part},
     reading::Entry,
-    settings::{Setting, is_slip},
+    settings::Setting,
     steps::{correct, editor, on_node, plugin, replace, sed, then_restart},
 };
 
@@ -61,19 +61,16 @@ pub fn not_installed(case: &Case<'_>) -> Option<Cause> {
             "its unit is masked",
             then_restart(case, &format!("systemctl unmask {name}")),
         ),
-        _ => match case
-            .settings
-            .iter()
-            .find(|setting| is_slip(&setting.key, "ExecStart"))
-            .or_else(|| case.differences().first()?.own.as_ref())
-        {
-            Some(setting) => Cause::new("invalid-unit", "systemd rejects its unit", correct(case, setting)).at(setting),
-            None => Cause::new(
-                "invalid-unit",
-                "systemd rejects its unit",
-                on_node(&case.own.node, &format!("systemd-analyze verify {name}.service")),
-            ),
-        },
+        _ => spelling::in_unit(case).unwrap_or_else(|| {
+            let cause = |hint: String| Cause::new("invalid-unit", "systemd rejects its unit", hint);
+            match case.differences().first().and_then(|one| one.own.as_ref()) {
+                Some(setting) => cause(correct(case, setting)).at(setting),
+                None => cause(on_node(
+                    &case.own.node,
+                    &format!("systemd-analyze verify {name}.service"),
+                )),
+            }
+        }),
     })
 }
 

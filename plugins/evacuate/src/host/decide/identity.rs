@@ -1,6 +1,8 @@
 //! Whether SSH has reached the machine of the node, and which role it has. A kubelet writes its own address, and an
 //! address can have moved.
 
+use std::collections::BTreeSet;
+
 use upkeep::{Error, Result, ssh::HostError, ui::command};
 
 use super::Case;
@@ -77,10 +79,11 @@ impl Case<'_> {
             );
         }
         let data: Option<String> = machine.has_etcd_data.then(|| format!("{}/member", machine.etcd_folder));
-        let moved: String = command("mv", data.as_deref().into_iter().chain(["/etc/kubernetes"]));
+        let entries: BTreeSet<&str> = machine.files.iter().filter_map(|file| file.split('/').next()).collect();
+        let moved: String = command("mv --", entries.into_iter().chain(data.as_deref()));
         error.hint(format!(
             "that cluster does not run here; if it is from a mistaken kubeadm init, move it aside; on the node, as root: \
-             'systemctl stop kubelet && {moved} $(mktemp -d /root/other-cluster.XXXXXX) && mkdir -m 755 /etc/kubernetes'"
+             'systemctl stop kubelet && cd /etc/kubernetes && {moved} $(mktemp -d /root/other-cluster.XXXXXX)'"
         ))
     }
 

@@ -1,0 +1,94 @@
+//! Names that are one character away from the right one. systemd and the readers of kubeconfigs ignore them without an error.
+
+use super::Cause;
+use crate::health::{
+    case::Case,
+    chain::State,
+    parts::FLAGS,
+    settings::{Setting, is_slip},
+    steps::{correct, replace, sed},
+};
+
+/// A unit needs these to run its program with the flags of kubeadm.
+const OF_UNIT: [&str; 8] = [
+    "[Service]",
+    "ExecStart",
+    "Environment",
+    "EnvironmentFile",
+    "KUBELET_KUBECONFIG_ARGS",
+    "KUBELET_CONFIG_ARGS",
+    "KUBELET_KUBEADM_ARGS",
+    FLAGS,
+];
+const OF_KUBECONFIG: [&str; 14] = [
+    "clusters",
+    "cluster",
+    "contexts",
+    "context",
+    "users",
+    "user",
+    "name",
+    "server",
+    "current-context",
+    "certificate-authority-data",
+    "client-certificate",
+    "client-certificate-data",
+    "client-key",
+    "client-key-data",
+];
+
+/// The known word of which this one is a slip.
+fn meant(word: &str, known: &[&'static str]) -> Option<&'static str> {
+    let is_near = |right: &&str| is_slip(word, right) && strsim::osa_distance(word, right) == 1;
+    known.iter().copied().find(is_near).filter(|_| !known.contains(&word))
+}
+
+fn cause(wrong: &str, right: &str, hint: String) -> Cause {
+    Cause::new("misspelt", format!("a setting has {wrong} instead of {right}"), hint)
+}
+
+pub fn in_unit(case: &Case<'_>) -> Option<Cause> {
+    (!case.part.is_pod() && matches!(case.symptom.state, State::Down | State::Stopped)).then_some(())?;
+    case.own
+        .settings_in(&case.own.start_files(case.part))
+        .into_iter()
+        .find_map(|setting| {
+            let line: &str = case.own.file(&setting.file)?.lines().nth(setting.line - 1)?;
+            let words = line.split(|c: char| !c.is_ascii_alphanumeric() && !"_-./[]".contains(c));
+            let (wrong, right) = words
+                .map(|word| word.trim_start_matches('-'))
+                .find_map(|word| Some((word, meant(word, &OF_UNIT)?)))?;
+            let script: String = format!("{}s|{}|{right}|", setting.line, wrong.replace('[', "[[]"));
+            let whole = Setting {
+                text: line.to_owned(),
+                ..setting
+            };
+            Some(cause(wrong, right, sed(case, &whole.file, &script)).at(&whole))
+        })
+}
+
+pub fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
+    matches!(case.symptom.state, State::Down | State::Rejected).then_some(())?;
+    case.own
+        .settings_in(case.own.kubeconfig(case.part).as_slice())
+        .iter()
+        .find_map(|setting| {
+            let right: &str = meant(&setting.key, &OF_KUBECONFIG)?;
+            let key = Setting {
+                text: format!("{}:", setting.key),
+                ..setting.clone()
+            };
+            Some(cause(&key.key, right, replace(case, &key, &key.key, right)).at(&key))
+        })
+}
+
+/// An unknown flag ends each static pod. The kubelet can take a minute until it tries, and so until a log says that.
+pub fn of_flag(case: &Case<'_>) -> Option<Cause> {
+    (case.part.is_pod() && case.is_down()).then_some(())?;
+    case.differences().iter().find_map(|one| {
+        let (own, usual) = one.own.as_ref().zip(one.usual.as_ref())?;
+        // Kubernetes accepts an underscore for a dash.
+        (usual.is_flag() && is_slip(&own.key.replace('_', "-"), &usual.key))
+            .then(|| cause(&own.key, &usual.key, correct(case, own)).at(own))
+    })
+}
