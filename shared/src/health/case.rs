@@ -3,11 +3,11 @@
 use std::cell::OnceCell;
 
 use super::{
-    Reading,
+    Link, Reading,
     chain::{State, Symptom},
     leads::{self, Difference},
     logs,
-    parts::Part,
+    parts::{KUBELET, Part},
     settings::Setting,
 };
 
@@ -51,6 +51,8 @@ impl<'a> Case<'a> {
         self.errors.get_or_init(|| {
             let logged: Vec<String> = match self.symptom.state {
                 State::Stopped | State::CutOff | State::Rejected => Vec::new(),
+                // Without a CNI, the kubelet logs only what follows from that.
+                _ if self.symptom.link == Link::PodNetwork && self.part == KUBELET => Vec::new(),
                 _ => logs::errors(self.own, self.part),
             };
             self.symptom

@@ -32,6 +32,8 @@ pub(super) enum State {
     /// The kubelet renews no Lease.
     NotReporting,
     DiskPressure,
+    /// The kubelet gives its pods the bridge of Docker.
+    IgnoresCni,
     /// Another condition of the Node, or a pod that does not start.
     Unfit,
 }
@@ -102,6 +104,7 @@ pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
         })
         .or_else(|| node(own, view))
         .or_else(|| failed_disk(own).map(|_| Symptom::new(Link::Host, KUBELET, State::Unfit, "cannot start pods")))
+        .or_else(|| ignored_cni(own))
         .or_else(|| new_pod(*runtimes.last()?, &pod_failure(own, view)?))
         .or_else(|| from_outside(own, view.unreached.as_ref()?))
 }
@@ -202,6 +205,16 @@ fn node(own: &Reading, view: &View) -> Option<Symptom> {
         }
         None => Some(unfit(Link::Node, "NotReady").saying(message)),
     }
+}
+
+/// Such a node is Ready and starts pods, which no other node reaches.
+fn ignored_cni(own: &Reading) -> Option<Symptom> {
+    own.socket().filter(|socket| *socket == crate::machine::DOCKERSHIM)?;
+    own.folder("/etc/cni/net.d").next()?;
+    let arguments: &str = own.ask("arguments", &own.process(KUBELET)?.id.to_string())?;
+    let predicate: &str = "runs without --network-plugin=cni, and so puts new pods on the bridge of Docker";
+    (arguments.contains("--kubeconfig") && !arguments.contains("--network-plugin"))
+        .then(|| Symptom::new(Link::PodNetwork, KUBELET, State::IgnoresCni, predicate))
 }
 
 /// A test pod is the better evidence, because the pod of a tenant can fail for its own reasons.

@@ -220,7 +220,9 @@ fn next_step(case: &Case<'_>) -> String {
         Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
     };
     match (case.symptom.link, guess) {
-        (_, Some(guess)) if guess.is_slip() => format!("if the first guess is right, {}", align(case, guess)),
+        (_, Some(guess)) if guess.is_slip() || case.symptom.state == State::IgnoresCni => {
+            format!("if the first guess is right, {}", align(case, guess))
+        }
         (Link::PodNetwork, _) => format!("for the pod network: {}", plugin("kubectl cni-purge doctor", &[])),
         (Link::Etcd, _) => format!("for etcd: {}", plugin("kubectl etcd-status", &[])),
         (_, Some(guess)) => format!("if the first guess is right, {}", align(case, guess)),

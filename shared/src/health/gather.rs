@@ -29,6 +29,14 @@ pub async fn examine(host: &Host, others: &[Host], view: &View) -> Result<Diagno
     read(host, others, |own, others| Diagnosis::of(own, others, view)).await
 }
 
+/// Whether the kubelet of a node starts while swap is on.
+///
+/// # Errors
+/// The node cannot be read.
+pub async fn allows_swap(host: &Host) -> Result<bool, HostError> {
+    read(host, &[], |own, _| own.allows_swap()).await
+}
+
 /// Repeats a decision until it has no open question.
 pub(super) async fn read<T>(
     host: &Host,

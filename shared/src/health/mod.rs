@@ -26,7 +26,7 @@ mod tests;
 pub use self::{
     decide::{Depth, Diagnosis, View},
     fault::{Fault, Link, Outlook},
-    gather::examine,
+    gather::{allows_swap, examine},
     reading::Reading,
     repair::{Bootstrap, Repair},
     steps::{repair_command, sudo_command},

@@ -36,6 +36,7 @@ ask_processes() {
 	done
 }
 
+ask_arguments() { tr '\0' '\n' <"/proc/$1/cmdline" | hide; }
 ask_path() { stat -Lc '%Z %s %a %F' -- "$1"; }
 ask_file() { ask_path "$1" && [ -f "$1" ] && head -c 65536 -- "$1" | hide; }
 ask_folder() { ls -- "$1/" | head -n 3000; }

@@ -7,8 +7,9 @@ use jiff::Timestamp;
 
 use super::{
     Reading,
-    parts::KUBELET,
+    parts::{CONFIG, KUBELET},
     reading::{Outcome, seconds},
+    settings::{Setting, last},
 };
 
 /// In KiB: the memory that has to remain after `swapoff`.
@@ -119,17 +120,23 @@ impl Reading {
         value.split_whitespace().next()?.parse().ok()
     }
 
+    pub(super) fn allows_swap(&self) -> bool {
+        // A script of the site can add the flags.
+        let setting: Option<Setting> = self.kubelet_setting("--fail-swap-on", "failSwapOn").or_else(|| {
+            self.configuration(KUBELET)
+                .is_none()
+                .then(|| last(self.settings_in(&[CONFIG.to_owned()]), "failSwapOn"))?
+        });
+        setting.is_some_and(|setting| setting.value == "false")
+            || self
+                .settings(KUBELET)
+                .iter()
+                .any(|setting| setting.text.contains("swapoff"))
+    }
+
     pub(super) fn swap(&self) -> Swap {
         let is_on: bool = self.ask("kernel", "swaps").is_some_and(|text| text.lines().count() > 1);
-        let is_allowed = || {
-            self.kubelet_setting("--fail-swap-on", "failSwapOn")
-                .is_some_and(|setting| setting.value == "false")
-                || self
-                    .settings(KUBELET)
-                    .iter()
-                    .any(|setting| setting.text.contains("swapoff"))
-        };
-        if !is_on || is_allowed() {
+        if !is_on || self.allows_swap() {
             return Swap::Harmless;
         }
         let [available, total, free] =

@@ -10,7 +10,7 @@ const RUNNING: u64 = 1;
 /// The usual grace period of a pod, in seconds.
 const GRACE: u64 = 30;
 
-/// Reads an answer of the function `cri` of [`upkeep::machine`]. A failed call prints nothing, which must not look like an empty list.
+/// Reads an answer of the shell function `cri`. A failed call prints nothing, which must not look like an empty list.
 ///
 /// # Errors
 /// The answer is incomplete.

@@ -23,15 +23,6 @@ kubelet_flag() {
 	esac
 }
 
-# Prints what lets the kubelet start while swap is on.
-swap_settings() {
-	{
-		cat "$(kubelet_flag config /var/lib/kubelet/config.yaml)" /var/lib/kubelet/*.env /etc/default/kubelet /etc/sysconfig/kubelet
-		cat /etc/kubernetes/kubelet-config.yaml
-		systemctl cat kubelet
-	} | sed 's/#.*//' | grep -Eo 'failSwapOn"?: *false|fail-swap-on=false|swapoff'
-}
-
 contains_dockershim() { kubelet --version | grep -Eq ' v1\.(1[0-9]|2[0-3])\.'; }
 
 # Prints the socket that the kubelet uses. Nothing if a reset has deleted its settings.

@@ -65,6 +65,7 @@ pub struct Machine {
     /// What turns swap on at boot.
     pub swap: Vec<Swap>,
     pub is_swapping: bool,
+    /// Read only if it has swap, now or at boot.
     pub allows_swap: bool,
     pub mounts: Vec<Mount>,
     /// The real path of `/var/lib/kubelet`.

@@ -142,12 +142,18 @@ pub fn references(case: &Case<'_>) -> Option<Cause> {
         let similar: Option<&&str> = known.iter().find(|other| is_slip(name, other));
         let text: String = format!("its file has no {kind} with the name {name}");
         Some(match similar {
-            Some(other) => Cause::new(
-                "unknown-name",
-                format!("{text}, only {other}"),
-                replace(case, setting, name, other),
-            )
-            .at(setting),
+            // Either of the two lines can have the slip.
+            Some(other) => {
+                let cause = Cause::new(
+                    "unknown-name",
+                    format!("{text}, only {other}"),
+                    replace(case, setting, name, other),
+                );
+                [setting]
+                    .into_iter()
+                    .chain(case.with_value("name", other))
+                    .fold(cause, Cause::at)
+            }
             None => {
                 let slip = case
                     .differences()

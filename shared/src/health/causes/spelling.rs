@@ -48,7 +48,8 @@ fn cause(wrong: &str, right: &str, hint: String) -> Cause {
 }
 
 pub fn in_unit(case: &Case<'_>) -> Option<Cause> {
-    (!case.part.is_pod() && matches!(case.symptom.state, State::Down | State::Stopped)).then_some(())?;
+    (!case.part.is_pod() && matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni))
+        .then_some(())?;
     case.own
         .settings_in(&case.own.start_files(case.part))
         .into_iter()

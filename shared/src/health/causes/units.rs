@@ -125,7 +125,7 @@ pub fn not_joined(case: &Case<'_>) -> Option<Cause> {
 
 /// The unit ignores a missing file.
 pub fn lost_flags(case: &Case<'_>) -> Option<Cause> {
-    (case.part == KUBELET && case.symptom.state == State::Down).then_some(())?;
+    (case.part == KUBELET && matches!(case.symptom.state, State::Down | State::IgnoresCni)).then_some(())?;
     case.with_value("EnvironmentFile", &format!("-{FLAGS}"))?;
     let text: String = format!("{FLAGS} {}", case.own.entry(FLAGS)?.defect()?);
     Some(

@@ -87,6 +87,9 @@ pub async fn read(host: &Host, options: &HostOptions, socket: &str, etcd: &str) 
         output = ask(host, &[&words[..], &[&named]].concat()).await?;
     }
     let mut machine = parse::machine(&output);
+    if machine.is_swapping || !machine.swap.is_empty() {
+        machine.allows_swap = Box::pin(upkeep::health::allows_swap(host)).await?;
+    }
     let has = |path: &str, id: &str| std::fs::read_to_string(path).is_ok_and(|own| own.trim() == id);
     machine.is_local = has("/proc/sys/kernel/random/boot_id", &machine.boot_id) && has("/etc/machine-id", &machine.id);
     Ok(parse::text(&output, "busy").is_empty().then_some(machine))

@@ -40,7 +40,7 @@ pub fn machine(output: &[u8]) -> Machine {
 
         swap: boot::swap(&text("fstab"), &text("swap-units"), &text("masked-swap")),
         is_swapping: has("swapping"),
-        allows_swap: has("allows-swap"),
+        allows_swap: false,
         mounts: text("mounts").lines().filter_map(mount).collect(),
         kubelet_folder: text("kubelet-folder"),
         needs_reboot: has("needs-reboot").then(|| text("needs-reboot") == "yes"),

@@ -90,7 +90,6 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket, th
 	show state systemctl is-system-running
 	read_holder
 	show swapping sed 1d /proc/swaps
-	show allows-swap swap_settings
 	show mounts mounts
 	require kubelet-folder readlink -m /var/lib/kubelet
 	show files kubeadm_files
