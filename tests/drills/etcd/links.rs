@@ -113,18 +113,20 @@ pub fn lost_files(site: &Site) {
 
 /// The node gets another address, as from DHCP. Then it stands for one whose external etcd is off.
 pub fn addresses(site: &Site) {
-    let move_to = |address: &str| {
+    // The routes stay.
+    let change = |old: &str, new: &str| {
         format!(
-            "ip route save >/run/routes; ip -4 addr flush dev eth0; ip addr add {address}/24 dev eth0; ip route restore </run/routes || :"
+            "echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries; ip addr add {new}/24 dev eth0; ip addr del {old}/24 dev eth0"
         )
     };
-    site.sh("cp1", &format!("{}; {RESTART}", move_to("10.77.0.31")));
+    site.sh("cp1", &format!("{}; {RESTART}", change("10.77.0.11", "10.77.0.31")));
     let ran: Ran = site
         .run("etcd-status recover --yes --sudo --ssh-host=cp1=10.77.0.31")
         .expect(4);
     site.follow_hint("cp1", ran.says("has the address 10.77.0.31, not 10.77.0.11"));
     site.mark();
-    site.sh("cp1", &move_to("10.77.0.11"));
+    site.sh("cp1", &change("10.77.0.31", "10.77.0.11"));
+    site.sh("cp1", "ip addr del 10.77.0.11/32 dev eth0; ip route | grep default");
 
     site.sh(
         "cp1",

@@ -113,7 +113,8 @@ pub fn damaged_log(site: &Site) {
     .expect(0)
     .says("it lacks what only its log has");
     site.works_at_once();
-    site.sh("cp1", "mv /opt/drill/*.conflist /etc/cni/net.d");
+    // containerd does not notice a file that is moved in.
+    site.sh("cp1", "cp /opt/drill/*.conflist /etc/cni/net.d");
 }
 
 /// The member with the oldest data has the first name.

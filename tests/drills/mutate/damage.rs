@@ -76,7 +76,13 @@ fn start(owner: &str) -> String {
     } else {
         ""
     };
-    format!("systemctl daemon-reload; systemctl reset-failed; timeout 30 systemctl restart {unit} {site} || :")
+    // An API server that has lost etcd pauses for minutes before it connects again.
+    let client: &str = if owner == "etcd" {
+        "pkill -KILL -x kube-apiserver || :; "
+    } else {
+        ""
+    };
+    format!("{client}systemctl daemon-reload; systemctl reset-failed; timeout 30 systemctl restart {unit} {site} || :")
 }
 
 impl Damage {

@@ -10,6 +10,10 @@ use testsupport::Ran;
 use self::damage::{Damage, Dice};
 use crate::site::Site;
 
+/// A pod keeps the address that it has got from the bridge of Docker.
+const REPLACE_STRAY_PODS: &str = r#"kubectl get pods -A -o wide | awk '/ 172\.17\./ { print "-n", $1, $2 }' |
+    xargs -rL 1 kubectl delete pod --wait=false --ignore-not-found"#;
+
 /// In seconds: a cluster that starts no pods for so long suffers. A control plane also has to elect its leaders.
 fn tolerated(node: &str) -> u32 {
     if node == "cp1" { 45 } else { 15 }
@@ -49,7 +53,9 @@ pub fn seeds(site: &Site) {
         if score != Score::Repaired || !damage.is_loss {
             site.sh(node, &damage.undo);
         }
-        assert!(site.works_within(180), "the cluster does not return after seed {seed}");
+        // The kubelet pauses for up to five minutes after crashes.
+        assert!(site.works_within(330), "the cluster does not return after seed {seed}");
+        site.admin(REPLACE_STRAY_PODS);
     }
     eprintln!("\nscores: {scores:?}");
     assert_eq!(scores.get(&Score::AllClear), None);
