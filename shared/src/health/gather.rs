@@ -38,11 +38,10 @@ pub async fn allows_swap(host: &Host) -> Result<bool, HostError> {
 }
 
 /// Repeats a decision until it has no open question.
-pub(super) async fn read<T>(
-    host: &Host,
-    others: &[Host],
-    decide: impl Fn(&Reading, &[Reading]) -> T,
-) -> Result<T, HostError> {
+///
+/// # Errors
+/// The node cannot be read.
+pub async fn read<T>(host: &Host, others: &[Host], decide: impl Fn(&Reading, &[Reading]) -> T) -> Result<T, HostError> {
     let mut own: Reading = Reading::new(host);
     let mut others: Vec<&Host> = others.iter().collect();
     let mut readings: Vec<Reading> = others.iter().copied().map(Reading::new).collect();

@@ -25,22 +25,26 @@ const DEFAULTS: &str = "kubeadm's default";
 
 /// At least one of the two settings exists.
 #[derive(Debug, Clone)]
-pub(super) struct Difference {
-    pub file: String,
+#[non_exhaustive]
+pub struct Difference {
+    pub(super) file: String,
+    /// What the file has.
     pub own: Option<Setting>,
+    /// What the reference has.
     pub usual: Option<Setting>,
     /// `node w2`.
     pub source: String,
 }
 
 impl Difference {
-    pub fn is_slip(&self) -> bool {
+    pub(super) fn is_slip(&self) -> bool {
         self.own
             .iter()
             .zip(&self.usual)
             .any(|(own, usual)| is_slip(&own.text, &usual.text))
     }
 
+    /// Both settings, as a sentence.
     pub fn text(&self) -> String {
         let Self { file, source, .. } = self;
         match (&self.own, &self.usual) {
@@ -74,11 +78,7 @@ fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
             if line.contains("server: ") && !case.part.is_pod() {
                 return line.to_owned();
             }
-            replace_word(
-                &replace_word(line, &peer.main_address(), &own.main_address()),
-                &peer.node,
-                &own.node,
-            )
+            translated(line, peer, own)
         };
         let lines: Vec<String> = peer.file(file)?.lines().map(translate).collect();
         return Some((format!("node {}", peer.node), lines.join("\n")));
@@ -89,6 +89,15 @@ fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
     (file == case.part.manifest()).then_some(())?;
     let text: &str = own.ask("default", &format!("{} {}", case.part.name(), own.main_address()))?;
     (!text.is_empty()).then(|| (DEFAULTS.to_owned(), text.to_owned()))
+}
+
+/// A text of one node, with the name and the address of another.
+pub(super) fn translated(text: &str, from: &Reading, to: &Reading) -> String {
+    replace_word(
+        &replace_word(text, &from.main_address(), &to.main_address()),
+        &from.node,
+        &to.node,
+    )
 }
 
 fn replace_word(text: &str, old: &str, new: &str) -> String {
@@ -138,17 +147,18 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
         });
         all.extend(found);
     }
-    all.sort_by_cached_key(|one| {
-        Reverse((
-            case.own.changed(&one.file).unwrap_or(i64::MAX),
-            one.is_slip(),
-            one.own.is_some(),
-        ))
-    });
+    // The deletion of a file changes its folder. A file that only the other node has ever had does not.
+    let changed = |file: &str| {
+        case.own
+            .changed(file)
+            .or_else(|| case.own.changed(file.rsplit_once('/')?.0))
+    };
+    all.sort_by_cached_key(|one| Reverse((changed(&one.file).unwrap_or(i64::MAX), one.is_slip(), one.own.is_some())));
     all
 }
 
-fn compare(file: &str, content: &str, reference: &str, source: &str) -> Vec<Difference> {
+/// The settings in which a file differs from a reference. `source` names that.
+pub fn compare(file: &str, content: &str, reference: &str, source: &str) -> Vec<Difference> {
     let [mut own, mut usual] = [content, reference].map(|text| {
         let mut settings: Vec<Setting> = parse(file, text);
         settings.retain(|one| {

@@ -11,7 +11,7 @@ use super::{
 };
 
 /// In seconds: a program that runs repeats an error that lasts.
-const RECENT: i64 = 60;
+pub(super) const RECENT: i64 = 60;
 /// In seconds: the longest pause of the kubelet between two tries.
 const BACK_OFF: i64 = 320;
 /// Parts of lines about a failure, in lower case.
@@ -75,7 +75,7 @@ pub(super) fn errors(own: &Reading, part: Part) -> Vec<String> {
         (Part::Unit(name), Some(since)) => journal(own, name, since)
             .filter(|line| !line.contains(" pod="))
             .collect(),
-        (Part::Pod(name), Some(since)) => of_container(own, name, since),
+        (Part::Pod(name), Some(since)) => of_container(own.ask("log", name).unwrap_or_default(), since),
     };
     if part.is_pod() && !runs {
         lines.extend(of_kubelet(own, part, changed.max(started.unwrap_or_default())));
@@ -107,8 +107,8 @@ fn journal<'a>(own: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item =
         .filter_map(error)
 }
 
-fn of_container(own: &Reading, name: &str, since: i64) -> Vec<String> {
-    let entries = own.ask("log", name).unwrap_or_default().lines().skip(2).map(entry);
+pub(super) fn of_container(log: &str, since: i64) -> Vec<String> {
+    let entries = log.lines().skip(2).map(entry);
     let recent = entries.filter(|(time, _)| time.parse::<Timestamp>().is_ok_and(|time| time.as_second() >= since));
     recent.filter_map(|(_, text)| error(&text)).collect()
 }
@@ -130,7 +130,7 @@ fn of_kubelet(own: &Reading, part: Part, since: i64) -> Vec<String> {
 }
 
 /// The time and the text of a line of a container. Docker writes JSON; others write `TIME STREAM P|F TEXT`.
-fn entry(line: &str) -> (String, String) {
+pub(super) fn entry(line: &str) -> (String, String) {
     if let Ok(entry) = serde_json::from_str::<Value>(line) {
         let field = |name: &str| entry[name].as_str().unwrap_or_default().trim_end().to_owned();
         return (field("time"), field("log"));

@@ -12,6 +12,7 @@ mod fault;
 mod gather;
 mod leads;
 mod logs;
+pub mod methods;
 mod objects;
 mod parts;
 mod reading;

@@ -47,27 +47,30 @@ pub(super) fn has_stale_lease(own: &Reading) -> Option<bool> {
     Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))
 }
 
-/// The keys and values that `ask_pods` keeps, in their order. Empty if they are unread.
-pub(super) fn pod_fields(own: &Reading) -> Vec<(&str, &str)> {
-    let answer: Option<&str> = own.registered_name().and_then(|name| {
-        own.ask(
-            "pods",
-            &request(
-                own,
-                &format!("/api/v1/pods?resourceVersion=0&fieldSelector=spec.nodeName={name}"),
-            )?,
-        )
-    });
-    answer
-        .unwrap_or_default()
+/// Whether the node has asked its API server, and has got no healthy answer.
+pub(super) fn is_server_down(own: &Reading) -> bool {
+    let answer = own
+        .server(KUBELET)
+        .and_then(|server| own.request(&format!("{}/livez", server.value)));
+    matches!(answer, Some(Err(_)))
+}
+
+/// The keys and values that `ask_pods` keeps, in their order. Nothing if they are unread.
+pub(super) fn pod_fields(own: &Reading) -> Option<Vec<(&str, &str)>> {
+    let path: String = format!(
+        "/api/v1/pods?resourceVersion=0&fieldSelector=spec.nodeName={}",
+        own.registered_name()?
+    );
+    let answer: &str = own.ask("pods", &request(own, &path)?)?;
+    let fields = answer
         .lines()
-        .filter_map(|line| line.trim_matches('"').split_once("\":\""))
-        .collect()
+        .filter_map(|line| line.trim_matches('"').split_once("\":\""));
+    (answer.lines().last() == Some("0")).then(|| fields.collect())
 }
 
 /// When the kubelet has accepted its latest pod, if that is still Pending.
 pub(super) fn pending_since(own: &Reading) -> Option<i64> {
-    let fields: Vec<(&str, &str)> = pod_fields(own);
+    let fields: Vec<(&str, &str)> = pod_fields(own)?;
     let starts = fields.windows(2).filter_map(|pair| match pair {
         [("phase", phase), ("startTime", time)] => Some((time.parse::<Timestamp>().ok()?.as_second(), *phase)),
         _ => None,

@@ -49,17 +49,20 @@ ask_disk() {
 ask_largest() { timeout 2 stdbuf -oL find "$1" -xdev -name "*$newline*" -prune -o -type f -size +8M -printf '%k %p\n' | sort -rn | head -n 2; }
 
 # Usage texts, stack traces and informational lines would push the error out of a bounded end.
-log_end() { sed -E '/(^|[ "])goroutine [0-9]+ \[/,$d; /(^|[ "])I[0-9]{4} |level=info|"level":"info"|^ *(-., )?--/d' | tail -n 400 | cut -c 1-900 | hide; }
+log_end() { sed -E '/(^|[ "])goroutine [0-9]+ \[/,$d; /(^|[ "])I[0-9]{4} |\[INFO\]|level=info|"level":"info"|^ *(-., )?--/d' | tail -n 400 | cut -c 1-900 | hide; }
 
 ask_journal() { # unit, and seconds since 1970
 	journalctl -q -b -u "${1% *}" --since="$(date -d "@${1#* }" '+%F %T')" -r -o cat | head -n 3000 | tac | log_end
 }
 
-# When the latest log of a static pod has ended; its first line, which has a time; and its end.
-ask_log() {
-	log=$(stat -Lc '%Y %n' /var/log/pods/*_"$1"-*_????????????????????????????????/*/*.log | sort -n | tail -n 1)
+# When the latest of these logs has ended; its first line, which has a time; and its end.
+latest_log() {
+	log=$(stat -Lc '%Y %n' "$@" | sort -n | tail -n 1)
 	[ "$log" ] && echo "${log%% *}" && head -n 1 "${log#* }" | hide && tail -n 3000 "${log#* }" | log_end
 }
+
+ask_log() { latest_log /var/log/pods/*_"$1"-*_????????????????????????????????/*/*.log; } # static pod
+ask_container() { latest_log /var/log/pods/*_"${1% *}"/"${1#* }"/*.log; }                  # UID of a pod, and container
 
 # The kubelet checks its flags, and exits before it reads any file.
 ask_flags() { # the program and its flags
@@ -86,8 +89,8 @@ ask_api() { # path, and kubeconfig
 	command -v kubectl >/dev/null && with_code timeout 4 kubectl --kubeconfig="${1#* }" --request-timeout=3s get --raw "${1%% *}"
 }
 
-# Other fields of a pod can have secrets.
-ask_pods() { ask_api "$1" | grep -oE '"(image|imageID|reference|phase|startTime)":"[^"]*"'; }
+# Other fields of a pod can have secrets. The last line is the exit code.
+ask_pods() { ask_api "$1" | grep -oE '"(image|imageID|reference|phase|startTime)":"[^"]*"|^[0-9]+$'; }
 
 # The dot keeps the end of the last section.
 ask_images() { cri_seconds=5 && images && echo .; }

@@ -116,8 +116,8 @@ impl Reading {
         seconds(self.status(path)?.split(' ').next()?)
     }
 
-    /// Empty if it is missing.
-    pub(super) fn file(&self, path: &str) -> Option<&str> {
+    /// The content of a file, without secrets. Empty if it is missing.
+    pub fn file(&self, path: &str) -> Option<&str> {
         Some(self.ask("file", path)?.split_once('\n').unwrap_or_default().1)
     }
 

@@ -21,12 +21,15 @@ static PAIR: LazyLock<Option<Regex>> =
 static JSON: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r#""([^"]+)" *: *(\[[^\]]*\]|"[^"]*"|[\w.]*)"#).ok());
 
+/// A flag, a key or an entry of a list, and its place.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Setting {
+#[non_exhaustive]
+pub struct Setting {
+    /// The path or the name of its file.
     pub file: String,
     /// From 1.
     pub line: usize,
-    /// `--node-ip`, `cgroupDriver`, or [`ITEM`].
+    /// `--node-ip`, `cgroupDriver`, or `-` for an entry of a list.
     pub key: String,
     /// Without quotes. For a command of a unit, the program.
     pub value: String,
@@ -35,12 +38,12 @@ pub(super) struct Setting {
 }
 
 impl Setting {
-    pub fn is_flag(&self) -> bool {
+    pub(super) fn is_flag(&self) -> bool {
         self.key.starts_with("--")
     }
 
     /// The file, folder or socket that it names.
-    pub fn path(&self) -> Option<&str> {
+    pub(super) fn path(&self) -> Option<&str> {
         Some(self.value.trim_start_matches("unix://"))
             .filter(|path| path.starts_with('/') && !path.contains(['$', '%', ',', '*']))
     }
@@ -52,7 +55,8 @@ impl fmt::Display for Setting {
     }
 }
 
-pub(super) fn parse(file: &str, content: &str) -> Vec<Setting> {
+/// All settings of a file.
+pub fn parse(file: &str, content: &str) -> Vec<Setting> {
     let is_json: bool = content.trim_start().starts_with('{');
     let lines = content.lines().zip(1..).flat_map(|(text, line)| {
         let text: &str = text.split(" #").next().unwrap_or_default().trim();
@@ -105,7 +109,7 @@ pub(super) fn last(settings: Vec<Setting>, key: &str) -> Option<Setting> {
 }
 
 /// Whether one can be a slip in typing the other.
-pub(super) fn is_slip(one: &str, other: &str) -> bool {
+pub fn is_slip(one: &str, other: &str) -> bool {
     let (short, long) = (one.len().min(other.len()), one.len().max(other.len()));
     let allowed: usize = if short < 7 { 1 } else { 2 };
     short >= 2 && long <= 200 && long - short <= allowed && (1..=allowed).contains(&strsim::osa_distance(one, other))

@@ -8,7 +8,8 @@ use super::{
 };
 use crate::ui::{command, given_flags, quoted};
 
-pub(super) fn on_node(node: &str, line: &str) -> String {
+/// A hint with a command for root on a node.
+pub fn on_node(node: &str, line: &str) -> String {
     format!("on node {node}, as root: '{line}'")
 }
 
@@ -42,7 +43,7 @@ pub fn repair_command(node: &str) -> String {
 }
 
 /// Whether it needs no escape between double quotes or in a replacement of sed.
-pub(super) fn is_plain(text: &str) -> bool {
+pub fn is_plain(text: &str) -> bool {
     !text.contains(HIDDEN)
         && text
             .chars()

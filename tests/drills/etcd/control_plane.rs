@@ -150,5 +150,6 @@ pub fn history(site: &Site) {
         "cp1",
         "pgrep -xa kube-apiserver | grep event-ttl; test ! -e /var/lib/etcd",
     );
+    site.etcd("").says("cp1").says_nothing_of("N1");
     super::restore::with_etcdutl(site);
 }

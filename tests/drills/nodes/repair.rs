@@ -151,7 +151,7 @@ pub fn by_hand(site: &Site) {
         site.evacuate("w1 --repair").expect(0);
     }
     with_restart(site, "rm $(systemctl show -P DropInPaths kubelet)");
-    site.admin(&explains(site, "10-kubeadm.conf is missing").hint("ssh "));
+    site.admin(&explains(site, "10-kubeadm.conf is missing").hint("f=$(mktemp)"));
     site.sh("cp1", "iptables -I INPUT -s 10.77.0.21 -p tcp --dport 6443 -j DROP");
     site.follow_hint("cp1", &explains(site, "firewall of node cp1"));
     site.sh("w1", FILL_DISK);

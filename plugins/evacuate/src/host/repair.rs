@@ -8,7 +8,7 @@ use serde_json::json;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    health::{Bootstrap, Diagnosis, Fault, Repair, View},
+    health::{Bootstrap, Diagnosis, Fault, Link, Outlook, Repair, View},
     maintenance::{Permit, Question},
     pods::{NodePods, Role},
     ssh::Host,
@@ -140,7 +140,7 @@ impl<'a> Target<'a> {
             let is_dry: bool = work.drain.dry_run != DryRun::None;
             match next(&diagnosis, &self.done, since.elapsed()) {
                 // A unit that exits at once needs a moment to show that.
-                Move::Wait(fault) if !is_dry || since.elapsed() < ASKING => {
+                Move::Wait(fault) if !is_dry || since.elapsed() < dry_wait(fault) => {
                     wait.pause(&format!("for {}", self.scene.name), &fault.summary).await?;
                     continue;
                 }
@@ -173,7 +173,8 @@ impl<'a> Target<'a> {
         let mut view = View::default();
         view.pod_failure = pod_failure;
         if self.scene.node.is_some() {
-            view.tests_pod = self.work.drain.dry_run == DryRun::None;
+            view.tests_pod =
+                self.work.drain.dry_run == DryRun::None && self.pods().check_possible(&self.scene.name).await.is_ok();
             view.node = get_node(self.work, &self.scene.name)
                 .await
                 .ok()
@@ -181,6 +182,10 @@ impl<'a> Target<'a> {
                 .map(|node| json!(node));
         }
         diagnose(self.work, &self.scene, &self.nodes, &view).await
+    }
+
+    fn pods(&self) -> NodePods {
+        NodePods::new(self.work.connection, &self.work.options.kube, &self.work.options.via)
     }
 
     fn record(&self, change: impl FnOnce(&mut Examined)) {
@@ -264,7 +269,7 @@ impl<'a> Target<'a> {
             ));
             return Ok(());
         }
-        let pods = NodePods::new(work.connection, &work.options.kube, &work.options.via);
+        let pods: NodePods = self.pods();
         if let Err(why) = pods.check_possible(name).await {
             work.warn(format!("no new pod tests node/{name}: {why}"));
         } else {
@@ -282,6 +287,15 @@ impl<'a> Target<'a> {
         self.record(|node| node.works = true);
         work.ui.data(&format!("node/{name} ready"));
         Ok(())
+    }
+}
+
+/// A kubelet that has just started reports NotReady for some seconds.
+fn dry_wait(fault: &Fault) -> Duration {
+    if fault.link == Link::Node && fault.outlook == Outlook::Settles {
+        ASKING * 4
+    } else {
+        ASKING
     }
 }
 

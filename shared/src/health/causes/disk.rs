@@ -6,7 +6,7 @@ use crate::{
         Reading, Repair, View,
         case::Case,
         chain::State,
-        objects::{node_object, pod_fields},
+        objects::{is_server_down, node_object, pod_fields},
         parts::{KUBELET, MANIFESTS},
         steps::on_node,
         system::Disk,
@@ -140,10 +140,14 @@ impl Reading {
 
 /// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
 pub fn unused_images(own: &Reading) -> Option<Vec<Image>> {
-    // After a drain, the images of its pods look unused.
-    if node_object(own, &View::default()).is_some_and(|node| node["spec"]["unschedulable"] == true) {
-        return None;
-    }
+    let of_pods: Vec<(&str, &str)> = match is_server_down(own) {
+        true => Vec::new(),
+        false => {
+            // After a drain, the images of its pods look unused.
+            node_object(own, &View::default()).filter(|node| node["spec"]["unschedulable"] != true)?;
+            pod_fields(own)?
+        }
+    };
     let mut images: Images = own
         .images()
         .filter(|images| images.protects_pause(&[]) && !images.used.is_empty())?;
@@ -158,7 +162,7 @@ pub fn unused_images(own: &Reading) -> Option<Vec<Image>> {
     images.used.extend(of_manifests.map(|setting| setting.value));
     images
         .used
-        .extend(pod_fields(own).into_iter().map(|(_, value)| value.to_owned()));
+        .extend(of_pods.into_iter().map(|(_, value)| value.to_owned()));
     let mut unused: Vec<Image> = images.all.clone();
     unused.retain(|image| images::kept(image, &images, &[]).is_none());
     unused.sort_by(|one, other| one.id.cmp(&other.id));

@@ -49,17 +49,18 @@ pub fn closed_port(case: &Case<'_>) -> Option<Cause> {
     })
 }
 
+/// Whether a list such as `80,8000:9000` has a port.
+pub fn has_port(ranges: &str, port: u16) -> bool {
+    ranges.split(',').any(|range| {
+        let (low, high) = range.split_once([':', '-']).unwrap_or((range, range));
+        low.parse().is_ok_and(|low: u16| low <= port) && high.parse().is_ok_and(|high: u16| port <= high)
+    })
+}
+
 /// Each method returns the evidence, and the command that opens the port.
 impl Connection<'_> {
     fn tool(&self) -> &'static str {
         if self.to.contains(':') { "ip6tables" } else { "iptables" }
-    }
-
-    fn has_port(&self, ports: &str) -> bool {
-        ports.split(',').any(|range| {
-            let (low, high) = range.split_once([':', '-']).unwrap_or((range, range));
-            low.parse().is_ok_and(|low: u16| low <= self.port) && high.parse().is_ok_and(|high: u16| self.port <= high)
-        })
     }
 
     /// Whether a rule names this connection, and nothing else that could exclude it.
@@ -70,7 +71,7 @@ impl Connection<'_> {
         let tests: Vec<bool> = words
             .windows(2)
             .filter_map(|pair| match pair[0] {
-                "--dport" | "--dports" | "dport" | "--sport" | "sport" => Some(self.has_port(pair[1])),
+                "--dport" | "--dports" | "dport" | "--sport" | "sport" => Some(has_port(pair[1], self.port)),
                 "-d" | "daddr" | "-s" | "saddr" => Some(is_end(pair[1])),
                 "!" | "!=" | "udp" | "FORWARD" | "--mark" | "mark" => Some(false),
                 _ => None,

@@ -70,7 +70,8 @@ fn from_peer(case: &Case<'_>, path: &str) -> Option<String> {
     let (there, here) = (&peer.login, &case.own.login);
     is_general.then(|| {
         format!(
-            "to copy it from node {}, on this machine: '{there}cat {path} | {here}install -Dm644 /dev/stdin {path} && \
+            "to copy it from node {}, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && \
+             {here}install -Dm644 /dev/stdin {path} <$f && \
              {here}systemctl daemon-reload && {here}systemctl restart {unit}'",
             peer.node
         )

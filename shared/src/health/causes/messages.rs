@@ -158,7 +158,7 @@ fn removal(case: &Case<'_>, setting: &Setting) -> String {
 }
 
 /// Whether a text has these characters as a whole word.
-fn has_word(text: &str, word: &str) -> bool {
+pub fn has_word(text: &str, word: &str) -> bool {
     let is_inner = |c: char| c.is_alphanumeric() || "-_/".contains(c);
     text.match_indices(word)
         .any(|(at, _)| !text[..at].ends_with(is_inner) && !text[at + word.len()..].starts_with(is_inner))

@@ -3,7 +3,7 @@
 mod credentials;
 pub mod disk;
 mod documents;
-mod firewall;
+pub mod firewall;
 mod host;
 mod lost;
 pub mod messages;

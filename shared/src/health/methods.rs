@@ -1,0 +1,44 @@
+//! The methods of the diagnosis that the one of the pod network uses too: settings with their lines, differences, and errors.
+
+use super::{Reading, leads::translated, logs, parts::KUBELET};
+pub use super::{
+    causes::{firewall::has_port, messages::has_word},
+    gather::read,
+    leads::{Difference, compare},
+    settings::{Setting, is_slip, parse},
+    steps::{is_plain, on_node},
+};
+
+impl Reading {
+    /// Those in its unit, its configuration and its kubeconfig.
+    pub fn kubelet_settings(&self) -> Vec<Setting> {
+        self.settings(KUBELET)
+    }
+
+    /// The errors of the last start of a container, the oldest first. Of one that runs, only the recent ones.
+    pub fn container_errors(&self, pod_uid: &str, container: &str, runs: bool) -> Vec<String> {
+        let log: &str = self
+            .ask("container", &format!("{pod_uid} {container}"))
+            .unwrap_or_default();
+        let mut errors: Vec<String> = logs::of_container(log, if runs { self.now() - logs::RECENT } else { 0 });
+        if errors.is_empty() && !runs {
+            errors.extend(log.lines().skip(2).last().map(|line| logs::entry(line).1));
+        }
+        errors
+    }
+
+    /// How the settings of its container runtime differ from those of a working node.
+    pub fn runtime_differences(&self, peer: &Self) -> Vec<Difference> {
+        let files = self.runtimes().into_iter().flat_map(|part| self.files(part));
+        let each = files.filter_map(|file| {
+            let (own, usual) = (self.file(&file), peer.file(&file));
+            Some(compare(
+                &file,
+                own?,
+                &translated(usual?, peer, self),
+                &format!("node {}", peer.node),
+            ))
+        });
+        each.flatten().collect()
+    }
+}
