@@ -20,6 +20,7 @@
     - {name: vxlan-6784, kind: vxlan}
   chains:
     - WEAVE
+    - WEAVE-CANARY
     - WEAVE-EXPOSE
     - WEAVE-KUBE-TEST
     - WEAVE-NPC(-DEFAULT|-INGRESS|-EGRESS(-DEFAULT|-CUSTOM|-ACCEPT)?)?

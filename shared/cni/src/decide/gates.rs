@@ -188,7 +188,7 @@ fn unread_programs(local: &Local, target: &Target<'_>, own: &[&Claim]) -> Option
 
 /// Whether the node lacks a program, or its kernel what the program shows.
 fn is_missing(why: &str) -> bool {
-    why.ends_with("is not installed") || why.contains("not supported")
+    super::unread::lacks_program(why) || why.contains("not supported")
 }
 
 /// On a node with Canal, everything of Calico and Flannel belongs to it.

@@ -39,6 +39,11 @@ impl Unread {
     }
 }
 
+/// Whether a reason in `Local::unread` is the mark of `gather.sh` for a program that the node lacks.
+pub fn lacks_program(why: &str) -> bool {
+    why.ends_with("is not installed")
+}
+
 /// Everything that could not be read, in the cluster and on its nodes.
 pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
     let mut found = unread_objects(cluster);
@@ -65,7 +70,7 @@ pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
     }
     found.extend(parts.into_iter().map(|((what, why), nodes)| Unread {
         // A node is asked for legacy tables only if it has some.
-        level: match why.ends_with("is not installed") && !what.contains("tables-legacy") {
+        level: match lacks_program(why) && !what.contains("tables-legacy") {
             true => Level::Info,
             false => Level::Warn,
         },

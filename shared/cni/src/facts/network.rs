@@ -25,6 +25,11 @@ pub struct Link {
     pub settings: BTreeMap<String, String>,
 }
 
+impl Link {
+    /// The key in `settings` for the file of a CNI that has one of its addresses.
+    pub(crate) const ADDRESS_FILE: &str = "address_file";
+}
+
 /// A route, from `ip -j -d route show table all`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Route {

@@ -201,7 +201,7 @@ if [ "$tool" != end ]; then exit 1; fi
 
 exec </dev/null 9<>/run/kubectl-upkeep.lock
 if ! await 10 flock -n 9; then
-	echo 'another run of kubectl cni-purge is changing this node' >&2
+	echo 'another run of a plugin is changing this node' >&2
 	exit 1
 fi
 

@@ -53,7 +53,7 @@ fn difference(context: &Context<'_>, entry: &Entry, pattern: &LinkPattern, link:
         return None;
     }
     let mut addresses = link.addresses.iter().filter_map(|address| address.split('/').next());
-    if !addresses.any(|address| context.is_for_pods(address)) {
+    if !addresses.any(|address| context.is_for_pods(address)) && !has_former_address(context, entry, link) {
         return Some("none of its addresses is in a known range of pods".to_owned());
     }
     // A cluster can work with the plugin `bridge` alone.
@@ -72,6 +72,26 @@ fn difference(context: &Context<'_>, entry: &Entry, pattern: &LinkPattern, link:
     // Only containerd tells what it has loaded.
     let ranges: Vec<IpNet> = link.addresses.iter().filter_map(|address| range(address)).collect();
     sandboxes::are_for_others(context, entry, &ranges).then(|| "pods of another CNI use it".to_owned())
+}
+
+/// A new cluster can have another pod CIDR. Then only a file or the tunnel of the CNI shows which subnet the node had.
+fn has_former_address(context: &Context<'_>, entry: &Entry, link: &Link) -> bool {
+    let is_tunnel = |other: &&Link| {
+        let mut patterns = entry
+            .links
+            .iter()
+            .filter(|pattern| !pattern.needs_pod_address && pattern.master.is_none());
+        patterns.any(|pattern| pattern.kind == other.kind && pattern.name.matches(&other.name))
+    };
+    let subnets: Vec<IpNet> = link.addresses.iter().filter_map(|address| range(address)).collect();
+    let tunnels = context.local.links.iter().filter(is_tunnel);
+    let mut of_tunnels = tunnels
+        .flat_map(|tunnel| &tunnel.addresses)
+        .filter_map(|address| range(address));
+    link.settings
+        .get(Link::ADDRESS_FILE)
+        .is_some_and(|file| entry.needs.contains(file))
+        || of_tunnels.any(|address| subnets.iter().any(|subnet| subnet.network() == address.addr()))
 }
 
 /// Whether a link belongs to the bridge that the pattern names, and that bridge to the same entry, if it lists it.

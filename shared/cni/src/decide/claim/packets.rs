@@ -158,8 +158,12 @@ fn doubt(
     if !owners.is_empty() {
         return;
     }
+    // Another release of a CNI can have a name that the catalogue lacks.
+    let has_prefix = |entry: &Entry| name.to_ascii_lowercase().starts_with(&format!("{}-", entry.name));
     let mut cnis = context.cnis();
-    if let Some(entry) = cnis.find(|entry| patterns(entry).iter().any(|pattern| is_similar(pattern, name))) {
+    if let Some(entry) =
+        cnis.find(|entry| has_prefix(entry) || patterns(entry).iter().any(|pattern| is_similar(pattern, name)))
+    {
         let why = format!("{} does not use such names", entry.title);
         finds.doubt(entry, Evidence::Exact, what(), why);
     }

@@ -128,7 +128,7 @@ fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> 
 }
 
 /// Whether a person has told Calico which link to take.
-fn has_method(agent: &Agent) -> bool {
+pub fn has_method(agent: &Agent) -> bool {
     agent
         .env
         .get("IP_AUTODETECTION_METHOD")

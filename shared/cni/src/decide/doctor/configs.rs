@@ -4,11 +4,14 @@ use upkeep::ui::{command, list};
 
 use super::{
     super::finding::{Finding, Level},
-    commands,
+    Fix, commands,
     context::{Context, Node, Problem, version},
 };
 use crate::{
-    decide::plan::sandboxes::{old_shim, unit_with_old_configuration},
+    decide::plan::{
+        Batch, Tool,
+        sandboxes::{old_shim, unit_with_old_configuration},
+    },
     facts::{Config, Local, Plugin},
 };
 
@@ -192,8 +195,25 @@ pub fn foreign(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "the runtime uses {}, so other nodes cannot connect to new pods",
             file(current)
         );
+        // Without a successor, the node would have no network at all.
+        if node
+            .local
+            .configs
+            .get(1)
+            .is_some_and(|next| next.error.is_none() && !is_local_only(next))
+        {
+            context.offer("C12", node.name, renaming(current));
+        }
         has_cni.then(|| Problem::new(Level::Crit, text, set_aside(current)))
     });
+}
+
+fn renaming(Config { path, .. }: &Config) -> Fix {
+    Fix::OnNode {
+        text: format!("add .bak to the name of {path}"),
+        batches: vec![Batch::new(Tool::Rename, format!("{path}\0{path}.bak\0"))],
+        undo: vec![Batch::new(Tool::Rename, format!("{path}.bak\0{path}\0"))],
+    }
 }
 
 /// C13: invalid or missing configurations.

@@ -10,50 +10,79 @@ use super::{
 };
 use crate::facts::{Backend, Family, Local, Table};
 
-fn is(local: &Local, setting: &str, value: &str) -> bool {
-    local.sysctls.get(setting).is_some_and(|found| found == value)
+/// A setting of the kernel that the CNI of a node needs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct KernelSetting {
+    /// `net.ipv4.ip_forward`.
+    pub name: &'static str,
+    /// The value that does harm.
+    pub wrong: &'static str,
+    /// The value that it needs.
+    pub right: &'static str,
+    /// What the wrong one does.
+    pub effect: &'static str,
+    /// How urgent that is.
+    pub level: Level,
 }
 
-/// The command that changes a setting now, and after each boot.
-fn set(setting: &str, value: &str) -> String {
-    format!(
-        "on node NODE, as root: 'echo {setting}={value} >> /etc/sysctl.d/99-kubernetes-cni.conf && sysctl --system'"
-    )
+const FORWARDING: KernelSetting = KernelSetting {
+    name: "net.ipv4.ip_forward",
+    wrong: "0",
+    right: "1",
+    effect: "the kernel forwards no packets to or from pods",
+    level: Level::Crit,
+};
+const BRIDGE_FILTER: KernelSetting = KernelSetting {
+    name: "net.bridge.bridge-nf-call-iptables",
+    wrong: "0",
+    right: "1",
+    effect: "pods cannot connect to Services whose pods are on the same node",
+    level: Level::Warn,
+};
+const REVERSE_PATH: KernelSetting = KernelSetting {
+    name: "net.ipv4.conf.all.rp_filter",
+    wrong: "1",
+    right: "0",
+    effect: "the kernel drops packets of pods that Cilium routes",
+    level: Level::Warn,
+};
+
+impl KernelSetting {
+    /// Those that the CNI configuration of a node needs.
+    pub fn needed(local: &Local) -> Vec<Self> {
+        let plugins = current(local)
+            .map(|config| config.plugins.as_slice())
+            .unwrap_or_default();
+        let has = |kind: &str| plugins.iter().any(|plugin| plugin.kind == kind);
+        let all = [
+            (FORWARDING, !plugins.is_empty()),
+            (BRIDGE_FILTER, has("bridge") || has("flannel")),
+            (REVERSE_PATH, has("cilium-cni")),
+        ];
+        all.into_iter()
+            .filter_map(|(setting, is_needed)| is_needed.then_some(setting))
+            .collect()
+    }
+
+    /// The text of its finding, if the node has the wrong value.
+    pub fn problem(&self, local: &Local) -> Option<String> {
+        let Self {
+            name, wrong, effect, ..
+        } = self;
+        (local.sysctls.get(*name)? == wrong).then(|| format!("{effect}: {name} is {wrong}"))
+    }
 }
 
 /// C16: the kernel does not forward packets of pods, or not through the rules of kube-proxy.
 pub fn forwarding(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C16", findings, |node| {
-        let local = node.local;
-        let plugins = current(local)
-            .map(|config| config.plugins.as_slice())
-            .unwrap_or_default();
-        let has = |kind: &str| plugins.iter().any(|plugin| plugin.kind == kind);
-        let cases = [
-            (
-                !plugins.is_empty(),
-                ("net.ipv4.ip_forward", "0", "1"),
-                "the kernel forwards no packets to or from pods",
-                Level::Crit,
-            ),
-            (
-                has("bridge") || has("flannel"),
-                ("net.bridge.bridge-nf-call-iptables", "0", "1"),
-                "pods cannot connect to Services whose pods are on the same node",
-                Level::Warn,
-            ),
-            (
-                has("cilium-cni"),
-                ("net.ipv4.conf.all.rp_filter", "1", "0"),
-                "the kernel drops packets of pods that Cilium routes",
-                Level::Warn,
-            ),
-        ];
-        let wrong = cases
-            .into_iter()
-            .filter(|(is_needed, (setting, bad, _), ..)| *is_needed && is(local, setting, bad));
-        let problems = wrong.map(|(_, (setting, bad, good), effect, level)| {
-            Problem::new(level, format!("{effect}: {setting} is {bad}"), set(setting, good))
+        let problems = KernelSetting::needed(node.local).into_iter().filter_map(|setting| {
+            let hint: String = format!(
+                "until the next boot, on node NODE, as root: 'sysctl -w {}={}'",
+                setting.name, setting.right
+            );
+            Some(Problem::new(setting.level, setting.problem(node.local)?, hint))
         });
         problems.collect::<Vec<_>>()
     });

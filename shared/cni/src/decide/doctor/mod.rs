@@ -27,9 +27,11 @@ mod token;
 mod versions;
 
 pub use self::{
-    addresses::take_internal_ip,
-    configs::current,
+    addresses::{has_method, take_internal_ip},
+    configs::{current, used},
+    kernel::KernelSetting,
     mtu::overhead,
+    ranges::flannel_mismatch,
     repair::{Fix, Repair, Setting},
 };
 

@@ -107,23 +107,40 @@ pub fn flannel(context: &Context<'_>, findings: &mut Vec<Finding>) {
     if entry.and_then(|entry| context.is_installed(entry)) != Some(true) {
         return;
     }
-    let ranges = context.cluster.ranges.iter();
-    let networks = ranges.filter(|range| range.source == RangeSource::Flannel);
-    let networks: Vec<IpNet> = networks.filter_map(|range| range.range.parse().ok()).collect();
     let problems = context.cluster_nodes().filter_map(|node| {
-        let mut ranges = node.pod_ranges.iter().filter_map(|text| text.parse::<IpNet>().ok());
-        let (range, network) = ranges.find_map(|range| {
-            let is_same = |network: &&IpNet| network.addr().is_ipv4() == range.addr().is_ipv4();
-            let mut same = networks.iter().filter(is_same);
-            let first = same.next()?;
-            let contains = |network: &IpNet| network.contains(&range);
-            (!contains(first) && !same.any(contains)).then_some((range, first))
-        })?;
-        let text = format!("its pods get addresses from {range}, but Flannel connects only {network}");
+        let (_, text) = flannel_mismatch(context.cluster, node)?;
         let hint = "set Network in the ConfigMap kube-flannel-cfg to the podSubnet of kubeadm, then restart the pods of Flannel";
         Some((node.name.as_str(), Problem::new(Level::Crit, text, hint)))
     });
     report("C06", findings, problems);
+}
+
+/// The network of Flannel that lacks the pod CIDR of a node, and the text of that finding.
+pub fn flannel_mismatch(cluster: &Cluster, node: &ClusterNode) -> Option<(IpNet, String)> {
+    let networks = cluster
+        .ranges
+        .iter()
+        .filter(|range| range.source == RangeSource::Flannel);
+    let networks: Vec<IpNet> = networks.filter_map(|range| range.range.parse().ok()).collect();
+    let mut ranges = node.pod_ranges.iter().filter_map(|text| text.parse::<IpNet>().ok());
+    let (range, network) = ranges.find_map(|range| {
+        let is_same = |network: &&IpNet| network.addr().is_ipv4() == range.addr().is_ipv4();
+        let mut same = networks.iter().filter(is_same);
+        let first = same.next()?;
+        let contains = |network: &IpNet| network.contains(&range);
+        (!contains(first) && !same.any(contains)).then_some((range, *first))
+    })?;
+    // With the CIDR of kubeadm, all nodes share one finding.
+    let mut wider = cluster
+        .ranges
+        .iter()
+        .filter_map(parsed)
+        .filter(|(whole, _)| whole.contains(&range));
+    let range: String = wider.next().map_or_else(|| range.to_string(), |(_, title)| title);
+    Some((
+        network,
+        format!("its pods get addresses from {range}, but Flannel connects only {network}"),
+    ))
 }
 
 #[cfg(test)]

@@ -325,7 +325,7 @@ fn missing_tools(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
                     && local
                         .unread
                         .get(command)
-                        .is_some_and(|why| why.ends_with("is not installed"))
+                        .is_some_and(|why| crate::decide::unread::lacks_program(why))
             };
             let nodes: Vec<&String> = machines
                 .iter()

@@ -226,6 +226,11 @@ cni() {
 	for path in "$folder"/*.conf "$folder"/*.conflist "$folder"/*.json; do
 		if [ -f "$path" ]; then section config "$path" "$(head -c 100000 "$path" | hide)"; fi
 	done
+	if [ -f /run/flannel/subnet.env ]; then
+		while IFS='=' read -r key value; do
+			case $key in *_SUBNET) section gateway /run/flannel/subnet.env "$value" ;; esac
+		done </run/flannel/subnet.env
+	fi
 	# Each is a line. There can be thousands, because some releases of containerd never delete them. cri-dockerd uses the second
 	# folder.
 	if [ -d /var/lib/cni ]; then

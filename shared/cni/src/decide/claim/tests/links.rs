@@ -31,6 +31,25 @@ fn the_name_and_the_kind_decide() {
 }
 
 #[test]
+fn the_bridge_of_a_former_cluster_needs_evidence_on_the_node() {
+    let bridge = || link("cni0", "bridge", &["172.30.1.1/24"]);
+    let is_claimed = |links: Vec<Link>| of(links).0.contains(&"flannel: link cni0".to_owned());
+    let mut named: Link = bridge();
+    named
+        .settings
+        .insert(Link::ADDRESS_FILE.to_owned(), "/run/flannel/subnet.env".to_owned());
+    assert!(is_claimed(vec![named]));
+    assert!(is_claimed(vec![
+        bridge(),
+        link("flannel.1", "vxlan", &["172.30.1.0/32"])
+    ]));
+    assert!(!is_claimed(vec![
+        bridge(),
+        link("flannel.1", "vxlan", &["172.30.2.0/32"])
+    ]));
+}
+
+#[test]
 fn settings_decide_too() {
     let vxlan = |id: &str| {
         let mut vxlan = link("vxlan.calico", "vxlan", &[]);

@@ -20,7 +20,7 @@ use std::{
 use flate2::read::GzDecoder;
 use upkeep::ssh::{Section, sections};
 
-use crate::facts::{Backend, Family, Local, Runtime, Table};
+use crate::facts::{Backend, Family, Link, Local, Runtime, Table};
 
 /// How much output is read, in bytes. A small file can contain far more when it is compressed.
 const MAX: u64 = 64_000_000;
@@ -144,6 +144,16 @@ fn add(local: &mut Local, section: &Section<'_>) -> Result<(), String> {
             local.filters.extend(ip::programs(bytes)?);
         }
         "textlinks" => local.links = up_to(LINKS, ip_text::links(&text)?)?,
+        "gateway" => {
+            for link in local
+                .links
+                .iter_mut()
+                .filter(|link| link.addresses.iter().any(|address| *address == text))
+            {
+                link.settings
+                    .insert(Link::ADDRESS_FILE.to_owned(), section.name.clone());
+            }
+        }
         "kinds" => ip_text::kinds(&mut local.links, &text),
         "addresses" => ip_text::addresses(&mut local.links, &text),
         "textroutes" => local.routes.extend(ip_text::routes(family, &text, "boot")?),
