@@ -35,11 +35,13 @@ const FINALIZE: &[&[&str]] = &[
 ];
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
 const CNI_PURGE: &[&[&str]] = &[
-    &["checks", "diagnosis", "traffic"],
+    &["checks", "remedy", "topic", "traffic"],
     &["cli"],
     &["access", "act"],
     &["change"],
-    &["probe", "symptoms"],
+    &["survey"],
+    &["diagnosis"],
+    &["probe", "compare", "full_pool"],
     &["render"],
     &["purge", "doctor"],
     &["fix"],

@@ -4,7 +4,7 @@ kind: ClusterRole
 metadata:
   name: kubectl-cni-purge-fix
 rules:
-  # The settings of Calico.
+  # The settings of Calico and Flannel.
   - apiGroups: [apps, operator.tigera.io, crd.projectcalico.org]
     resources: [daemonsets, installations, felixconfigurations]
     verbs: [get, patch]
@@ -12,6 +12,14 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [delete]
+  # The Network of Flannel, and pods on a foreign network. Without these two, those repairs are left to you.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [kube-flannel-cfg]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [pods/eviction]
+    verbs: [create]
   # The UID of kube-system is in the path of the backup.
   - apiGroups: [""]
     resources: [namespaces]

@@ -28,6 +28,14 @@ rules:
   - apiGroups: [crd.projectcalico.org, projectcalico.org]
     resources: [ippools, ipamblocks]
     verbs: [list]
+  # To compare the rules of kube-proxy, and to name a wrong setting. Without these two, doctor says what it has not read.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [kube-proxy, coredns, calico-config]
+    verbs: [get]
   # Whether the API server accepts the tokens of CNI plugins. A TokenReview is a question, and is not stored.
   - apiGroups: [authentication.k8s.io]
     resources: [tokenreviews]
@@ -41,7 +49,7 @@ rules:
   - apiGroups: [helm.cattle.io]
     resources: [helmcharts]
     verbs: [list]
-  # For --probe: the Service of DNS, and the namespaces in which a policy can deny packets.
+  # The Services; and for --probe, the namespaces in which a policy can deny packets.
   - apiGroups: [""]
     resources: [services]
     verbs: [list]

@@ -46,8 +46,8 @@
   levels: INFO, CRIT
   meaning: >-
     Calico or Flannel has chosen an address that does not connect the nodes: that of a VPN, a bridge such as `docker0`, or one
-    that another node has as well. Then pods reach only pods on their own node. INFO for another network card, which can be
-    intended.
+    that another node has as well. Then pods reach only pods on their own node. Also for another network card from which no
+    node answers a ping. INFO if they do answer, which can be intended.
   fix: >-
     Tell the CNI which address to use. For Calico, set `IP_AUTODETECTION_METHOD` of the DaemonSet, or
     `nodeAddressAutodetectionV4` of the Installation. The ConfigMap `calico-config` has no such setting. For Flannel, add
@@ -192,7 +192,7 @@
     The kernel does not forward packets (CRIT), drops those that return by another way, or does not apply the rules of kube-proxy to
     a bridge. Or Docker has set the policy of the chain FORWARD to DROP. INFO if firewalld runs: a reload deletes rules of the CNI
     plugins.
-  fix: Change the setting with the command in the hint.
+  fix: Run the command in the hint, or `doctor --fix`. Both also correct the file that sets the value at a boot.
   sources: [https://kubernetes.io/docs/setup/production-environment/container-runtimes/, https://github.com/cilium/cilium/issues/10645, https://github.com/rancher/rke2/issues/10469]
 
 - id: C17
@@ -326,14 +326,14 @@
   levels: CRIT
   meaning: >-
     With --probe, a pod on each node connects to the Service kubernetes. The finding says if IPVS or the rules of kube-proxy
-    lack it.
+    lack it. Each node also connects to one NodePort of the next node, if the cluster has one.
   fix: Read the log of kube-proxy on the node.
   sources: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/]
 
 - id: C32
   title: DNS does not answer pods
   levels: CRIT
-  meaning: With --probe, a pod on each node asks the DNS Service of the cluster for the name of its address.
+  meaning: With --probe, a pod on each node asks the name server in its resolv.conf for the Service kubernetes.
   fix: Start the pods of DNS, or read their log.
   sources: [https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/]
 
@@ -362,7 +362,7 @@
   title: BGP has no session
   levels: CRIT
   meaning: The agent of a node is not Ready, and has no connection on TCP port 179. It learns no routes to other pods.
-  fix: Allow that port between all nodes, in firewalls and security groups. A restart does not help.
+  fix: If no other finding names the cause, allow that port between all nodes, also in security groups.
   sources: [https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements]
 
 - id: C37
@@ -372,3 +372,86 @@
     Its kubelet has stopped reporting, or reports NotReady for another reason than the network. What its pods lack follows from that.
   fix: If its machine is on, run `kubectl evacuate NODE --repair --sudo`.
   sources: [https://kubernetes.io/docs/reference/node/node-status/#condition]
+
+- id: C38
+  title: Interface, route or neighbour is missing
+  levels: CRIT
+  meaning: >-
+    A node lacks what the objects of Flannel or Calico say that it needs, although its agent is Ready: a tunnel, the bridge of
+    its pods, an address, a route or a neighbour. A restart of the network can delete them. Also if routes still lead through
+    the tunnel of an earlier backend.
+  fix: >-
+    Run the command in the hint, or `doctor --fix`. Mostly, that restarts the agent on the node.
+  sources: [https://github.com/flannel-io/flannel/blob/master/Documentation/backends.md]
+
+- id: C39
+  title: Pods are not on the network of the CNI
+  levels: CRIT
+  meaning: >-
+    A running pod has an address from another network, such as the bridge of Podman, or has lost its interface. It stays so
+    after the CNI configuration is corrected.
+  fix: >-
+    Create the pods again. `doctor --fix` evicts those with a foreign address within their budgets, if they have a controller
+    and no emptyDir.
+  sources: [https://github.com/kubernetes/kubernetes/issues/107687]
+
+- id: C40
+  title: Rules of kube-proxy are out of date
+  levels: CRIT
+  meaning: >-
+    kube-proxy is Ready, but has no connection to the API server, or its rules differ from the Services and their endpoints in
+    two readings. The check reads iptables, IPVS and nftables.
+  fix: >-
+    Solve the error in its log. Without one, restart its pod on the node, or run `doctor --fix`.
+  sources: [https://kubernetes.io/docs/reference/networking/virtual-ips/]
+
+- id: C41
+  title: Pods get a wrong name server
+  levels: WARN, CRIT
+  meaning: >-
+    The `clusterDNS` of a kubelet is the address of no DNS Service and of no cache on the node, or running pods still have such
+    an address. WARN if it is outside of the Service CIDR, because a name server of the site can be intended.
+  fix: >-
+    Correct the kubelet with the command in the hint. Then create the pods again that have started meanwhile.
+  sources: [https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/]
+
+- id: C42
+  title: A firewall blocks the pod network
+  levels: CRIT
+  meaning: >-
+    Packets get lost or BGP has no session, and firewalld, ufw or a rule of iptables does not allow what the CNI needs. Without
+    such a symptom, the check is silent.
+  fix: >-
+    Run the commands in the hint. `doctor --fix` never changes a firewall.
+  sources: [https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements]
+
+- id: C43
+  title: Wrong setting of the CNI, kube-proxy or CoreDNS
+  levels: WARN, CRIT
+  meaning: >-
+    One of them exits with an error that names a setting, or a setting contradicts the cluster: the server of kube-proxy, the
+    domain of CoreDNS, or a name server that leads CoreDNS back to itself. WARN if Flannel has not restarted since its backend
+    was changed.
+  fix: >-
+    Run the command in the hint. It changes the setting, and restarts the pods.
+  sources: [https://coredns.io/plugins/loop/]
+
+- id: C44
+  title: A CNI plugin uses an HTTP proxy
+  levels: WARN, CRIT
+  meaning: >-
+    The container runtime has `HTTPS_PROXY`, and `NO_PROXY` lacks the Service `kubernetes`. The plugin of Calico or Multus
+    inherits both, and a proxy outside of the cluster cannot reach that address. CRIT if pods have failed to start or stop.
+  fix: >-
+    Add the address to `NO_PROXY` with the command in the hint. Running containers are not affected.
+  sources: [https://pkg.go.dev/golang.org/x/net/http/httpproxy]
+
+- id: C45
+  title: Pods cannot connect to a server outside
+  levels: CRIT
+  meaning: >-
+    With --probe-to, a pod on each node resolves the name and connects to the port, and so does its node. The finding says which
+    of them fails.
+  fix: >-
+    If only pods fail, check masquerading, and where CoreDNS forwards. If the node fails too, check the network of the site.
+  sources: [https://docs.tigera.io/calico/latest/networking/configuring/workloads-outside-cluster]

@@ -3,8 +3,8 @@
 use upkeep::checks::Checks;
 
 pub const CHECKS: Checks = Checks(include_str!("../knowledge/checks.yaml"));
-/// The checks of `--probe`: pods, the Service, DNS.
-pub const PROBED: [&str; 3] = ["C30", "C31", "C32"];
+/// The checks of `--probe`: pods, Services, DNS, the way out.
+pub const PROBED: [&str; 4] = ["C30", "C31", "C32", "C45"];
 
 /// The ID that a user has typed: also `c05` and `c5`.
 pub fn find(typed: &str) -> Option<&'static str> {
@@ -74,14 +74,14 @@ mod tests {
     /// Each check that can report a finding is described, and no other.
     #[test]
     fn every_check_is_described() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/cni/src/decide/doctor");
-        let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
+        let folders = ["../../shared/cni/src/decide/doctor", "src/compare"]
+            .map(|folder| format!("{}/{folder}", env!("CARGO_MANIFEST_DIR")));
+        let files = folders
+            .iter()
+            .flat_map(|folder| fs::read_dir(folder).unwrap())
+            .map(|file| file.unwrap().path());
         let files = files.filter(|file| file.is_file());
         let mut used = BTreeSet::from(PROBED.map(str::to_owned));
-        used.extend(ids_in(concat!(
-            include_str!("symptoms/read.rs"),
-            include_str!("symptoms/explain.rs")
-        )));
         for file in files {
             let text = fs::read_to_string(file).unwrap();
             let code = text.split("#[cfg(test)]").next().unwrap_or_default();

@@ -1,5 +1,7 @@
 //! `doctor`: reads the cluster and its nodes, runs the checks, and shows the findings.
 
+use std::{collections::BTreeSet, time::Duration};
+
 use upkeep::{
     Exit, Result,
     finding::Level,
@@ -10,21 +12,29 @@ use crate::{
     access::Access,
     catalogue::Catalogue,
     cli::Cli,
+    compare::{self, Scene},
     decide::{
         doctor::examine,
-        unread::{Unread, unread},
+        unread::{Unread, lacks_program, unread},
     },
-    diagnosis::Diagnosis,
-    probe::{Kind, Probe, Report},
+    diagnosis::{Diagnosis, Problem},
+    facts::{Cluster, Local},
+    full_pool,
+    gather::cluster::Reader,
+    probe::{Beyond, Kind, Probe, Report},
     render::{
         self,
         doctor::{Extras, Repaired},
     },
-    symptoms,
+    survey::{Component, Survey},
+    topic::{Found, Topic, rank},
 };
 
 /// The checks that ask CNI plugins, or the API server about them.
-const PLUGIN_CHECKS: [&str; 5] = ["C02", "C05", "C13", "C15", "C18"];
+const PLUGIN_CHECKS: [&str; 6] = ["C02", "C05", "C13", "C15", "C18", "C44"];
+
+/// For how long an agent or kube-proxy may lag behind a change in the cluster.
+const LAG: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Copy)]
 pub struct Doctor<'a> {
@@ -51,7 +61,42 @@ impl Doctor<'_> {
         (self.cli.only.is_empty() || names(&self.cli.only)) && !names(&self.cli.skip)
     }
 
+    /// A difference that can be a lag counts only if a second reading shows it too.
     pub async fn examine(&self, access: &mut Access) -> Result<Diagnosis> {
+        let mut survey: Survey = self.read(access).await?;
+        let first: Vec<Problem> = self.problems(access, &survey);
+        if first.iter().any(Problem::can_be_lag) {
+            tokio::time::sleep(LAG).await;
+            survey = self.read(access).await?;
+        }
+        let failing = survey
+            .pods
+            .iter()
+            .filter(|pod| pod.component.is_some() && !pod.is_ready)
+            .map(|pod| pod.node.clone());
+        let with_files = first
+            .iter()
+            .filter(|one| matches!(one.topic, Topic::Resolver | Topic::ProxyDown | Topic::ServiceRules));
+        let nodes: BTreeSet<String> = with_files.map(|one| one.node.clone()).chain(failing).collect();
+        survey.read_details(access, nodes, None).await;
+        let mut problems: Vec<Problem> = self.problems(access, &survey);
+        problems.retain(|now| {
+            !now.can_be_lag() || first.iter().any(|one| (&one.node, &one.text) == (&now.node, &now.text))
+        });
+        let mut diagnosis: Diagnosis = self.decide(access, survey, problems);
+        let reader = Reader::new(access.api()?);
+        Box::pin(full_pool::count(access, &reader, self.cli.timeout, &mut diagnosis)).await;
+        diagnosis.unread.extend(unread(
+            &[],
+            &Cluster {
+                unread: reader.unread(),
+                ..Cluster::default()
+            },
+        ));
+        Ok(diagnosis)
+    }
+
+    async fn read(&self, access: &mut Access) -> Result<Survey> {
         let Self { cli, ui, catalogue } = *self;
         // A repair reads many times, and has its own progress.
         let ui = &if access.machines.is_empty() {
@@ -63,34 +108,98 @@ impl Doctor<'_> {
         if PLUGIN_CHECKS.into_iter().any(|id| self.is_wanted(id)) {
             Box::pin(access.read_plugins(cli, ui, catalogue)).await;
         }
+        Box::pin(Survey::read(access, cli.timeout)).await
+    }
+
+    fn problems(&self, access: &Access, survey: &Survey) -> Vec<Problem> {
+        let chosen: Vec<&str> = self.cli.chosen_nodes();
+        let mut problems: Vec<Problem> = compare::problems(&scene(access, survey));
+        problems.retain(|one| self.is_wanted(one.id) && (chosen.is_empty() || chosen.contains(&one.node.as_str())));
+        problems
+    }
+
+    fn decide(&self, access: &mut Access, mut survey: Survey, problems: Vec<Problem>) -> Diagnosis {
         let (findings, repairs) = examine(
             &access.machines,
             &access.cluster,
-            catalogue,
-            &cli.chosen_nodes(),
-            &cli.flags(),
+            self.catalogue,
+            &self.cli.chosen_nodes(),
+            &self.cli.flags(),
         );
+        access
+            .machines
+            .iter_mut()
+            .flat_map(|machine| &mut machine.local)
+            .for_each(forget_needless_tools);
+        let mut gaps: Vec<Unread> = unread(&access.machines, &access.cluster);
+        gaps.append(&mut survey.unread);
+        let scene: Scene<'_> = scene(access, &survey);
+        gaps.extend(compare::unread_rules(&scene).filter(|_| self.is_wanted("C40")));
+        // A note on what can be intended is wrong where a comparison has found a fault.
+        let is_overruled = |found: &Found| {
+            found.level == Level::Info
+                && problems
+                    .iter()
+                    .any(|one| one.id == found.id && found.nodes.contains(&one.node))
+        };
+        let mut findings: Vec<Found> = findings
+            .into_iter()
+            .map(Found::from)
+            .filter(|found| self.is_wanted(found.id) && !is_overruled(found))
+            .collect();
+        findings.iter_mut().for_each(|found| compare::amend(&scene, found));
+        let repairs = repairs.into_iter().filter(|repair| self.is_wanted(repair.id));
         let mut diagnosis = Diagnosis {
             findings,
-            repairs,
-            unread: unread(&access.machines, &access.cluster),
+            repairs: repairs.map(Into::into).collect(),
+            unread: gaps,
+            survey,
         };
-        // Without an API server, each request would take its whole time again.
-        if !access.cluster.unread.contains_key("nodes") {
-            Box::pin(symptoms::add(access, &cli.chosen_nodes(), cli.timeout, &mut diagnosis)).await?;
+        diagnosis.add(problems);
+        diagnosis
+    }
+
+    /// Looks for a firewall, and gives leads to the first symptom that is still unexplained.
+    async fn follow_symptoms(&self, access: &Access, diagnosis: &mut Diagnosis) {
+        if self.is_wanted("C42") {
+            diagnosis.add(compare::firewall::closed(
+                &scene(access, &diagnosis.survey),
+                &diagnosis.findings,
+            ));
         }
-        diagnosis.findings.retain(|finding| self.is_wanted(finding.id));
-        diagnosis.repairs.retain(|repair| self.is_wanted(repair.id));
-        Ok(diagnosis)
+        let Diagnosis {
+            findings,
+            survey,
+            unread,
+            ..
+        } = diagnosis;
+        let open = (0..findings.len()).filter(|at| findings[*at].is_unexplained(findings));
+        let Some(at) = open.min_by_key(|at| findings[*at].topic) else {
+            return;
+        };
+        let failing: &[String] = &findings[at].nodes;
+        let peer: Option<&str> = access
+            .locals()
+            .map(|(name, _)| name)
+            .find(|name| !failing.iter().any(|node| node == name));
+        let of_dns = survey
+            .pods_of(Component::Dns)
+            .filter(|_| findings[at].topic >= Topic::LostDns)
+            .map(|pod| &pod.node);
+        let nodes: BTreeSet<String> = failing.iter().take(1).chain(of_dns).cloned().collect();
+        survey.read_details(access, nodes, peer).await;
+        unread.append(&mut survey.unread);
+        compare::leads::add(&scene(access, survey), &mut findings[at]);
     }
 
     /// Each of `fresh` starts a new pod. `--only` chooses repairs, but does not turn off their proof.
-    pub async fn probe(&self, access: &Access, fresh: &[&str], starts_pods: bool) -> Result<Report> {
+    pub async fn probe(&self, access: &Access, fresh: &[&str], starts_pods: bool, survey: &Survey) -> Result<Report> {
         let is_proof = |id: &str| {
             self.cli.fix && id == Kind::PodToPod.check() && !self.cli.skip.iter().any(|skipped| skipped == id)
         };
         let kinds: Vec<Kind> = Kind::USUAL
             .into_iter()
+            .chain(Kind::BEYOND)
             .filter(|kind| self.is_wanted(kind.check()) || is_proof(kind.check()))
             .collect();
         let nodes: Vec<&str> = access.locals().map(|(name, _)| name).collect();
@@ -105,6 +214,10 @@ impl Doctor<'_> {
             nodes: &nodes,
             fresh,
             starts_pods,
+            beyond: Beyond {
+                services: &survey.services,
+                outside: self.cli.probe_to.as_ref(),
+            },
         }
         .run()
         .await
@@ -114,25 +227,21 @@ impl Doctor<'_> {
     pub async fn show(
         &self,
         access: &Access,
-        diagnosis: Diagnosis,
+        mut diagnosis: Diagnosis,
         repairs: Option<&[Repaired]>,
         mut proof: Option<Report>,
     ) -> Result<Exit> {
-        let Diagnosis {
-            mut findings,
-            mut unread,
-            ..
-        } = diagnosis;
         let mut extras = Extras { repairs, packets: None };
         if self.cli.probe && proof.is_none() {
-            proof = Some(self.probe(access, &[], true).await?);
+            proof = Some(self.probe(access, &[], true, &diagnosis.survey).await?);
         }
         if let Some(report) = proof {
-            findings.extend(report.findings);
-            unread.extend(report.unread);
+            diagnosis.findings.extend(report.findings);
+            diagnosis.unread.extend(report.unread);
             extras.packets = Some(report.packets);
         }
-        symptoms::explain(&mut findings);
+        Box::pin(self.follow_symptoms(access, &mut diagnosis)).await;
+        let Diagnosis { findings, unread, .. } = diagnosis;
         let has_failed = repairs
             .into_iter()
             .flatten()
@@ -144,12 +253,41 @@ impl Doctor<'_> {
         render::doctor::show(
             self.ui,
             self.cli.output.unwrap_or_default(),
-            &findings,
+            &rank(&findings),
             &unread,
             &extras,
             exit,
         )
     }
+}
+
+fn scene<'a>(access: &'a Access, survey: &'a Survey) -> Scene<'a> {
+    Scene::new(&access.cluster, survey, access.locals())
+}
+
+/// A missing tool hides nothing if the network of the node cannot have used what it shows.
+fn forget_needless_tools(local: &mut Local) {
+    let Local {
+        tables, pins, unread, ..
+    } = local;
+    let has_services = || {
+        tables
+            .iter()
+            .flat_map(|table| &table.chains)
+            .any(|chain| chain.name == "KUBE-SERVICES")
+    };
+    let is_used = |tool: &str| match tool {
+        "ipset" => tables
+            .iter()
+            .flat_map(|table| &table.rules)
+            .any(|rule| rule.option("--match-set").is_some()),
+        "tc" => !pins.is_empty(),
+        "nft" | "iptables-nft-save" | "ip6tables-nft-save" => {
+            !has_services() || tables.iter().any(|table| table.is_incompatible)
+        }
+        _ => true,
+    };
+    unread.retain(|what, why| !lacks_program(why) || what.split(' ').next().is_some_and(is_used));
 }
 
 /// The exit code if there is no problem: it shows whether everything important could be read.

@@ -11,7 +11,6 @@ use upkeep::{
     ui::{list, plural},
 };
 
-use super::finding;
 use crate::{
     access::Access,
     decide::{
@@ -21,6 +20,7 @@ use crate::{
     diagnosis::Diagnosis,
     facts::{Local, RangeSource},
     gather::cluster::Reader,
+    topic::on_nodes as finding,
 };
 
 const ID: &str = "C09";
@@ -30,10 +30,11 @@ const RESERVED: Script = Script::new(
 );
 
 /// Replaces the findings that rest only on Events.
-pub(super) async fn count(access: &Access, reader: &Reader<'_>, limit: Duration, diagnosis: &mut Diagnosis) {
+pub async fn count(access: &Access, reader: &Reader<'_>, limit: Duration, diagnosis: &mut Diagnosis) {
     let reported: Vec<Finding> = diagnosis
         .findings
         .extract_if(.., |found| found.id == ID && found.level == Level::Crit)
+        .map(|found| found.finding)
         .collect();
     for report in reported {
         let mut others: Vec<String> = Vec::new();
@@ -44,8 +45,8 @@ pub(super) async fn count(access: &Access, reader: &Reader<'_>, limit: Duration,
             };
             match counted.await {
                 Some((found, repair)) => {
-                    diagnosis.findings.push(found);
-                    diagnosis.repairs.extend(repair);
+                    diagnosis.findings.push(found.into());
+                    diagnosis.repairs.extend(repair.map(Into::into));
                 }
                 None => others.push(node.clone()),
             }
@@ -53,7 +54,7 @@ pub(super) async fn count(access: &Access, reader: &Reader<'_>, limit: Duration,
         if !others.is_empty() {
             diagnosis
                 .findings
-                .push(in_pools(access, reader, others).await.unwrap_or(report));
+                .push(in_pools(access, reader, others).await.unwrap_or(report).into());
         }
     }
 }

@@ -1,8 +1,10 @@
 //! `kubectl cni-purge`.
 
+pub mod breakdowns;
 pub mod cilium;
 pub mod doctor;
 pub mod removal;
+pub mod services;
 mod shop;
 pub mod symptoms;
 pub mod via_pod;
@@ -14,6 +16,69 @@ use crate::site::Site;
 impl Site {
     fn purge(&self, args: &str) -> Ran {
         self.run(&format!("cni-purge {args} --sudo"))
+    }
+
+    /// The first finding of `doctor` has to contain `cause`. Returns its hint.
+    #[track_caller]
+    fn cause(&self, flags: &str, cause: &str) -> String {
+        let ran: Ran = self.purge(&format!("doctor {flags}")).expect(1);
+        let (first, rest) = ran.stdout.split_once("hint: ").unwrap();
+        assert!(first.contains(cause), "{cause:?} is not first");
+        rest.lines().next().unwrap().to_owned()
+    }
+
+    /// Runs each command of a hint, on the machine that it names.
+    #[track_caller]
+    fn follow(&self, hint: &str) {
+        if hint.starts_with("kubectl ") {
+            self.admin(hint);
+            return;
+        }
+        let parts: Vec<&str> = hint.split('\'').collect();
+        assert!(parts.len() > 2, "no command in {hint}");
+        for (before, line) in parts.iter().zip(&parts[1..]).step_by(2) {
+            match before.strip_suffix(", as root: ") {
+                Some(words) => self.sh(words.rsplit(' ').next().unwrap(), line),
+                None => self.admin(line),
+            };
+        }
+    }
+
+    #[track_caller]
+    fn fix(&self, check: &str) {
+        self.incident("cni-purge doctor --probe --fix --sudo", "--yes")
+            .expect(0)
+            .says(&format!("{check} fixed"));
+    }
+
+    /// Agents and pods need a moment after a step.
+    fn wait_healthy(&self) {
+        crate::site::until("a network without findings", || self.purge("doctor").code == Some(0));
+    }
+
+    /// Waits for a finding that needs the start of a pod.
+    fn wait_finding(&self, text: &str) {
+        crate::site::until(text, || self.purge("doctor").stdout.contains(text));
+    }
+
+    /// `app` is a value of the label `k8s-app` or `app`. Without a node, all of its pods.
+    pub fn restart_pods(&self, app: &str, node: Option<&str>) {
+        let place: String = node
+            .map(|node| format!("--field-selector=spec.nodeName={node}"))
+            .unwrap_or_default();
+        let label: &str = if app == "flannel" { "app" } else { "k8s-app" };
+        self.admin(&format!(
+            "kubectl delete pods -A -l {label}={app} --grace-period=2 {place}"
+        ));
+    }
+
+    pub fn agent(&self) -> &'static str {
+        if self.is_old { "flannel" } else { "calico-node" }
+    }
+
+    /// `map` has the namespace and the name. The record of the last `kubectl apply` stays, as with `kubectl edit`.
+    fn edit_map(&self, map: &str, script: &str) {
+        self.admin(&format!(r#"kubectl patch configmap -n {map} -p "{{\"data\": $(kubectl get configmap -n {map} -o jsonpath={{.data}} | sed '{script}')}}""#));
     }
 
     pub fn temporary_objects(&self) -> String {

@@ -49,22 +49,14 @@ pub fn only_icmp(site: &Site) {
 }
 
 pub fn blocked_bgp(site: &Site) {
-    let rule = |verb: &str| {
-        site.sh(
-            "w1",
-            &format!("iptables {verb} INPUT -p tcp -m multiport --ports 179 -j REJECT --reject-with tcp-reset"),
-        )
-    };
-    rule("-I");
+    site.sh(
+        "w1",
+        "iptables -I INPUT -p tcp -m multiport --ports 179 -j REJECT --reject-with tcp-reset",
+    );
     site.admin("kubectl -n kube-system delete pods -l k8s-app=calico-node --field-selector=spec.nodeName=w1");
     site.sh("w1", "ip route flush proto bird");
     site.broken("traffic");
-    probe(site)
-        .says("node w1: BGP runs, but has no session")
-        .says("allow TCP port 179 (BGP)")
-        .says("for the cause, see C36")
-        .says_nothing_of("restart");
-    rule("-D");
+    site.follow(&site.cause("--probe", "node w1: a filter rule blocks TCP port 179"));
 }
 
 const SMALL_POOL: &str = "apiVersion: crd.projectcalico.org/v1
@@ -86,8 +78,7 @@ pub fn full_pool(site: &Site) {
     until("the full pool", || doctor().stdout.contains(" leaked"));
     site.broken("pods");
     let ran: Ran = doctor().expect(1);
-    ran.says("pods get no sandbox: default/new")
-        .says("for the cause, see C09");
+    ran.says("effects:  pods get no sandbox (C34)");
     if site.is_old {
         site.paste(&(ran.says_nothing_of(" 0 leaked").hint("kubectl cni-purge") + " --yes"))
             .expect(0)

@@ -4,13 +4,26 @@
 mod hosts;
 // cni-purge has no library.
 #[allow(dead_code)]
-#[path = "../../../plugins/cni-purge/src/probe"]
-mod probe {
-    pub mod facts;
-    pub mod parse;
+#[path = "../../../plugins/cni-purge/src"]
+mod purge {
+    pub mod topic;
+    pub mod traffic;
+    pub mod cli {
+        mod server;
+        pub use server::Server;
+    }
+    pub mod probe {
+        pub mod facts;
+        pub mod parse;
+    }
+    pub mod survey {
+        mod hosts;
+        pub mod rules;
+        pub use hosts::{HostFacts, Resolver};
+    }
 }
 mod checks {
-    pub const PROBED: [&str; 3] = [""; 3];
+    pub const PROBED: [&str; 4] = [""; 4];
 }
 
 use std::time::Duration;
@@ -18,7 +31,10 @@ use std::time::Duration;
 use kubectl_finalize::rewrite_plan;
 use rustls::pki_types::UnixTime;
 use upkeep::tls::{self, Shown, Trust};
+use upkeep_cni::facts;
 use upkeep_etcd::metrics::Metrics;
+
+use self::purge::{cli, probe, survey, topic, traffic};
 
 const CA: &[u8] = include_bytes!("../inputs/certificates/ca.der");
 const SERVER: &[u8] = include_bytes!("../inputs/certificates/server.der");
@@ -42,6 +58,7 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
 
 fn probed(input: &[u8]) -> bool {
     let output: Vec<u8> = hosts::framed(input);
+    survey::HostFacts::parse(&output);
     let node = probe::parse::node("w1", &output, &probe::facts::Targets::default());
     !probe::parse::filters(&output).drops.is_empty() && !node.stack.routes.is_empty()
 }

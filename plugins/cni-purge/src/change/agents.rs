@@ -1,12 +1,17 @@
-//! Restarts the pods of the DaemonSet of a CNI, and waits for them.
+//! Restarts the pods of the DaemonSet of a CNI and waits for them, and evicts other pods.
 
 use k8s_openapi::api::core::v1::Pod;
 use kube::{ResourceExt as _, api::ListParams};
 use serde_json::json;
-use upkeep::{Result, ui::plural};
+use upkeep::{
+    Result,
+    deletion::{bound_to, evict},
+    error::status,
+    ui::plural,
+};
 
 use super::{Object, Permitted};
-use crate::facts::Agent;
+use crate::{facts::Agent, remedy::PodName};
 
 pub fn is_ready(pod: &Pod) -> bool {
     let mut conditions = pod.status.iter().flat_map(|status| status.conditions.iter().flatten());
@@ -57,6 +62,28 @@ impl Permitted<'_> {
             };
             self.permit.wait(node, is_left).await?;
         }
+        Ok(())
+    }
+
+    /// Waits for the budget of a pod. One that is gone or replaced needs no eviction.
+    pub async fn evict(&self, pod: &PodName) -> Result<()> {
+        self.permit.step().await?;
+        let denial = async || match evict(
+            &self.api.client,
+            "policy/v1",
+            &pod.namespace,
+            &pod.name,
+            &bound_to(&pod.uid, false),
+        )
+        .await
+        {
+            Err(error) if !status(&error).is_some_and(|status| [404, 409].contains(&status.code)) => {
+                Ok(Some(upkeep::error::describe(&error)))
+            }
+            _ => Ok(None),
+        };
+        self.permit.wait(&format!("the eviction of {pod}"), denial).await?;
+        self.ui.data(&format!("pod/{} evicted", pod.name));
         Ok(())
     }
 

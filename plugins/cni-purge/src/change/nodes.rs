@@ -25,9 +25,19 @@ impl Permitted<'_> {
 
     /// Its rules, addresses, routes and CNI configurations.
     pub async fn save_node(&self, host: &Host) -> Result<()> {
+        self.save_node_with(host, Vec::new()).await
+    }
+
+    /// The same with more files.
+    pub async fn save_node_with(&self, host: &Host, files: Vec<String>) -> Result<()> {
         let (machine, output) = gather::node::read_with_output(host, &self.catalogue.files(), self.cli.timeout).await;
         let local = machine.local?;
-        let configs: Vec<String> = local.configs.iter().map(|config| config.path.clone()).collect();
+        let configs: Vec<String> = local
+            .configs
+            .iter()
+            .map(|config| config.path.clone())
+            .chain(files)
+            .collect();
         let saved = act::node::backup(host, (&local, &output), &configs, self.cli.timeout).await?;
         // A node can get several repairs.
         let name = format!(

@@ -50,6 +50,9 @@ impl Cli {
         if !self.probe && self.only.iter().any(|id| checks::PROBED.contains(&id.as_str())) {
             return usage("this check sends packets: add --probe");
         }
+        if self.probe_to.is_none() && self.only.iter().any(|id| id == checks::PROBED[3]) {
+            return usage("this check needs a server: add --probe-to=HOST:PORT");
+        }
         let allowed = match self.fix {
             true => RemovalArgs {
                 yes: self.removal.yes,

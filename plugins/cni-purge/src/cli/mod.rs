@@ -4,6 +4,7 @@ mod command;
 mod complete;
 mod flags;
 mod removal;
+mod server;
 
 use std::{path::PathBuf, time::Duration};
 
@@ -18,8 +19,11 @@ use upkeep::{
     ssh::SshArgs,
 };
 
-pub use self::command::{COMMANDS, Wanted};
 use self::removal::RemovalArgs;
+pub use self::{
+    command::{COMMANDS, Wanted},
+    server::Server,
+};
 use crate::checks;
 
 /// The text of `-h`.
@@ -42,6 +46,7 @@ Examples:
 
   # Send packets, and name where they stop; repair what can be repaired
   kubectl cni-purge doctor --sudo --probe
+  kubectl cni-purge doctor --sudo --probe --probe-to=example.com:443
   kubectl cni-purge doctor --sudo --fix
 
   # Move from Calico to Cilium, one node at a time
@@ -104,6 +109,10 @@ pub struct Cli {
     /// With doctor: also send packets between pods, to a Service and to DNS
     #[arg(long, conflicts_with = "no_ssh")]
     pub probe: bool,
+
+    /// With --probe: also connect to this server outside of the cluster, from a pod and from its node
+    #[arg(long, value_name = "HOST:PORT", requires = "probe")]
+    pub probe_to: Option<Server>,
 
     /// With doctor: show the repairs, ask, make them, and undo those that do not help
     #[arg(long, conflicts_with = "no_ssh")]

@@ -5,39 +5,30 @@ use std::time::Instant;
 use upkeep::{Error, Result, finding::Level, ssh::Host};
 
 use super::{
-    Fixer,
+    Fixer, kernel,
     proof::SETTLING,
-    settings::{Place, old_rules},
+    settings::{Place, flannel_network, old_rules},
 };
 use crate::{
     access::Access,
     change::Edit,
     decide::{
         claim::Context,
-        doctor::{Fix, Repair, Setting},
+        doctor::{Fix, Setting, used},
         plan::{Batch, Plan},
         unread::unread,
     },
     diagnosis::Diagnosis,
     facts::Backend,
     probe::Report,
+    remedy::{Remedy, Repair},
 };
 
 /// The inverse of a change that was made.
-enum Undo {
+pub enum Undo {
+    Kernel(Host, kernel::Call),
     OnNode(Host, Vec<Batch>),
     Edit(Edit),
-}
-
-/// Whether the user has confirmed this change. The state of an agent does not count.
-fn is_same(one: &Fix, other: &Fix) -> bool {
-    match (one, other) {
-        (Fix::Set(_, one), Fix::Set(_, other)) if one != other => false,
-        (Fix::Set(one, _), Fix::Set(other, _)) | (Fix::Restart(one), Fix::Restart(other)) => {
-            (&one.namespace, &one.name) == (&other.namespace, &other.name)
-        }
-        _ => one == other,
-    }
 }
 
 /// Why the problem may still exist.
@@ -54,9 +45,17 @@ fn remaining(repair: &Repair, access: &Access, now: &Diagnosis) -> Option<String
     let mut serious = now
         .findings
         .iter()
-        .filter(|finding| finding.id == repair.id && finding.level >= Level::Warn);
+        .filter(|finding| finding.id == repair.id && finding.level >= Level::Warn)
+        .filter(|finding| {
+            repair.problems.is_empty() || repair.problems.iter().any(|text| finding.evidence.ends_with(text))
+        });
     let finding = serious.find(|finding| finding.nodes.iter().any(|node| repair.nodes.contains(node)));
+    let unsurveyed: Option<&String> = repair
+        .nodes
+        .iter()
+        .find(|node| access.local(node).is_some() && !now.survey.hosts.contains_key(*node));
     gap.map(|gap| gap.evidence)
+        .or(unsurveyed.map(|node| format!("node {node} was not read")))
         .or(finding.map(|finding| finding.evidence.clone()))
 }
 
@@ -90,6 +89,7 @@ impl Fixer<'_> {
         for undo in made.iter().rev() {
             let undone = match undo {
                 Undo::OnNode(host, batches) => changer.run(host, batches).await,
+                Undo::Kernel(host, call) => kernel::run(changer, host, call).await,
                 Undo::Edit(edit) => changer.undo(edit).await,
             };
             if let Err(error) = undone {
@@ -109,7 +109,7 @@ impl Fixer<'_> {
             .await?
             .repairs
             .into_iter()
-            .find(|now| is_same(&now.fix, &confirmed.fix));
+            .find(|now| now.id == confirmed.id && now.remedy.is_covered_by(&confirmed.remedy));
         if let Some(now) = fresh {
             self.make(
                 access,
@@ -135,13 +135,19 @@ impl Fixer<'_> {
                     .pod_errors
                     .iter()
                     .any(|error| confirmed.nodes.contains(&error.node));
-            if matches!(confirmed.fix, Fix::OnNode { .. }) && !has_waiting_pods {
+            if matches!(confirmed.remedy, Remedy::Fix(Fix::OnNode { .. }) | Remedy::Kernel(_)) && !has_waiting_pods {
                 return Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why));
+            }
+            if matches!(confirmed.remedy, Remedy::Fix(Fix::Restart(_)))
+                && !confirmed.problems.is_empty()
+                && began.elapsed() > SETTLING
+            {
+                return Err(Error::failed(format!("the restart for {} has not helped", confirmed.id)).caused_by(why));
             }
             wait.pause(&format!("for the repair of {}", confirmed.id), &why).await?;
         }
         // The same fault can have crashed the agent on other nodes. If it has not, C29 reports them afterwards.
-        if let Fix::Set(agent, _) = &confirmed.fix {
+        if let Remedy::Fix(Fix::Set(agent, _)) = &confirmed.remedy {
             let crashed = agent
                 .unready
                 .iter()
@@ -157,7 +163,43 @@ impl Fixer<'_> {
 
     async fn make(&self, access: &Access, repair: &Repair, made: &mut Vec<Undo>) -> Result<()> {
         let changer = &self.changer;
-        if let Fix::Set(agent, setting) = &repair.fix {
+        match &repair.remedy {
+            Remedy::Fix(fix) => self.make_fix(access, repair, fix, made).await?,
+            Remedy::Kernel(steps) => {
+                for node in &repair.nodes {
+                    kernel::change(changer, &access.reach(node)?, steps, made).await?;
+                }
+            }
+            Remedy::FlannelNetwork { agent, old, new } => {
+                let edit: Edit = flannel_network(changer.flannel_map(agent).await?, *old, *new);
+                changer.apply(&edit, "configured").await?;
+                made.push(Undo::Edit(edit));
+                for node in agent.unready.iter().map(|pod| &pod.node).chain(&agent.ready_on) {
+                    changer.stop(agent, node).await?;
+                    changer.await_ready(agent, node).await?;
+                }
+            }
+            Remedy::Evict(pods) => {
+                let uses_cni = |node: &String| {
+                    access.local(node).is_some_and(|local| {
+                        used(local).any(|plugin| ["calico", "flannel"].contains(&plugin.kind.as_str()))
+                    })
+                };
+                if !repair.nodes.iter().all(uses_cni) {
+                    return Err(Error::failed("no pod was evicted: new ones would get the same network")
+                        .hint("correct the CNI configuration first"));
+                }
+                for pod in pods {
+                    changer.evict(pod).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn make_fix(&self, access: &Access, repair: &Repair, fix: &Fix, made: &mut Vec<Undo>) -> Result<()> {
+        let changer = &self.changer;
+        if let Fix::Set(agent, setting) = fix {
             let place = Place::of(agent, *setting);
             let edit = place.edit(changer.get(&place.path, &place.name).await?);
             changer.apply(&edit, "configured").await?;
@@ -166,7 +208,7 @@ impl Fixer<'_> {
         }
         for node in &repair.nodes {
             let host = access.reach(node)?;
-            match &repair.fix {
+            match fix {
                 Fix::OnNode { batches, undo, .. } => {
                     changer.save_node(&host).await?;
                     made.extend((!undo.is_empty()).then(|| Undo::OnNode(host.clone(), undo.clone())));
@@ -202,29 +244,5 @@ impl Fixer<'_> {
         changer.permit.wait(host.node(), lacks).await?;
         changer.save_node(host).await?;
         changer.remove(host, &plan.unwrap_or_default()).await
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::facts::Agent;
-
-    #[test]
-    fn consent_is_for_one_setting_of_one_agent() {
-        let agent = |name: &str, ready| Agent {
-            name: name.to_owned(),
-            ready,
-            ..Agent::default()
-        };
-        let nft = Setting::Backend(Backend::Nft);
-        for (now, is_covered) in [
-            (Fix::Set(agent("calico", 0), nft), true),
-            (Fix::Set(agent("canal", 3), nft), false),
-            (Fix::Set(agent("calico", 3), Setting::Backend(Backend::Legacy)), false),
-            (Fix::Restart(agent("calico", 3)), false),
-        ] {
-            assert_eq!(is_same(&now, &Fix::Set(agent("calico", 3), nft)), is_covered, "{now:?}");
-        }
     }
 }

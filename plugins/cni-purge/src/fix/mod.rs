@@ -1,6 +1,8 @@
 //! `doctor --fix`: shows the repairs, asks, and makes one after another. Each is verified, and undone if it has not helped.
 
+mod kernel;
 mod make;
+mod preview;
 mod proof;
 pub mod settings;
 
@@ -11,13 +13,12 @@ use upkeep::{
     ui::{escape, plural},
 };
 
-use self::settings::Place;
 use crate::{
     access::Access,
-    change::{Changer, Permitted, right},
-    decide::doctor::{Fix, Repair, Setting},
+    change::{Changer, Permitted},
     doctor::Doctor,
     render::{doctor::Repaired, purge::nodes},
+    survey::Survey,
 };
 
 struct Fixer<'a> {
@@ -27,6 +28,8 @@ struct Fixer<'a> {
     gaps: usize,
     /// Whether the roles of the user allow temporary pods.
     starts_pods: bool,
+    /// That from before the repairs.
+    survey: Survey,
 }
 
 pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> Result<Exit> {
@@ -35,7 +38,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
     let mut diagnosis = doctor.examine(access).await?;
     let changer = Changer::new(cli, ui, catalogue, access, run).await?;
     let mut repairs = diagnosis.repairs.clone();
-    repairs.sort_by_key(|repair| repair.fix.rank());
+    repairs.sort_by_key(|repair| repair.remedy.rank());
     let (mut rows, mut rights): (Vec<Repaired>, Vec<Right>) = Default::default();
     for repair in &repairs {
         rows.push(changer.preview(repair, &mut rights).await?);
@@ -50,6 +53,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
             doctor,
             changer,
             gaps: diagnosis.gaps().count(),
+            survey: diagnosis.survey,
             starts_pods: match &access.pods {
                 Some(pods) => pods.is_allowed().await?,
                 None => false,
@@ -85,52 +89,4 @@ fn show(Doctor { ui, .. }: &Doctor<'_>, rows: &[Repaired]) -> usize {
     }
     manual.into_iter().for_each(|row| ui.warning(&line(row)));
     planned.len()
-}
-
-impl Changer<'_> {
-    async fn preview(&self, repair: &Repair, rights: &mut Vec<Right>) -> Result<Repaired> {
-        let (text, obstacle) = match &repair.fix {
-            Fix::OnNode { text, .. } => (text.clone(), None),
-            Fix::Restart(agent) => {
-                rights.push(right("delete", "", "pods", Some(&agent.namespace)));
-                (
-                    format!(
-                        "restart {} there, one node at a time, so that it writes a new token",
-                        agent.name
-                    ),
-                    None,
-                )
-            }
-            Fix::Set(agent, setting) => {
-                let (place, has_rules) = (Place::of(agent, *setting), matches!(setting, Setting::Backend(_)));
-                let edit = place.edit(self.get(&place.path, &place.name).await?);
-                let text = format!("set {} in {}", place.assignment(), edit.object);
-                let by_pod = (has_rules && self.cli.via.is_pod())
-                    .then(|| "deleting the old rules can cut off the kubelet, so connect by SSH".to_owned());
-                match settings::obstacle(&edit).or(by_pod) {
-                    Some(why) => (text, Some(why)),
-                    None => {
-                        rights.push(place.right);
-                        (
-                            format!(
-                                "{text}, which restarts Calico on all nodes{}",
-                                if has_rules {
-                                    "; delete its rules in the other back end"
-                                } else {
-                                    ""
-                                }
-                            ),
-                            None,
-                        )
-                    }
-                }
-            }
-        };
-        Ok(Repaired {
-            id: repair.id,
-            nodes: repair.nodes.iter().cloned().collect(),
-            state: if obstacle.is_some() { "manual" } else { "planned" },
-            description: obstacle.map_or_else(|| text.clone(), |why| format!("cannot {text}: {why}")),
-        })
-    }
 }

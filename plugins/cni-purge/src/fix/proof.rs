@@ -10,7 +10,6 @@ use crate::{
     diagnosis::Diagnosis,
     probe::{Report, Sent},
     render::doctor::Repaired,
-    symptoms::SYMPTOMS,
 };
 
 /// How long routes, rules and waiting pods can need after a repair.
@@ -20,7 +19,7 @@ impl Fixer<'_> {
     /// Each of `fresh` starts a new pod, if the user may create one.
     pub(super) async fn probe(&self, access: &Access, fresh: &[&str]) -> Result<Report> {
         let fresh: &[&str] = if self.starts_pods { fresh } else { &[] };
-        self.doctor.probe(access, fresh, self.starts_pods).await
+        self.doctor.probe(access, fresh, self.starts_pods, &self.survey).await
     }
 
     /// Fails if a path that has worked before does not come back.
@@ -77,7 +76,7 @@ impl Fixer<'_> {
             report = self.probe(access, &nodes).await?;
         }
         let mut now: Diagnosis = self.examine(access).await?;
-        while let Some(symptom) = now.findings.iter().find(|finding| SYMPTOMS.contains(&finding.id))
+        while let Some(symptom) = now.findings.iter().find(|finding| finding.topic.is_symptom())
             && pauses(&symptom.evidence).await
         {
             now = self.examine(access).await?;

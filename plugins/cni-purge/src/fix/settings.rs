@@ -1,5 +1,6 @@
-//! Where a setting of Calico is owned, and how it is changed there. Pure.
+//! Where a setting of Calico or Flannel is owned, and how it is changed there. Pure.
 
+use ipnet::IpNet;
 use serde_json::{Value, json};
 use upkeep::access::Right;
 
@@ -12,6 +13,7 @@ use crate::{
         plan::{self, Plan},
     },
     facts::{Agent, Backend},
+    survey::FLANNEL_FILE,
 };
 
 /// A setting in the object that owns it.
@@ -30,6 +32,12 @@ impl Place {
     pub fn of(agent: &Agent, setting: Setting) -> Self {
         let word = |backend: Backend| json!(if backend == Backend::Nft { "NFT" } else { "Legacy" });
         let (group, resource, field, value) = match (agent.has_operator(), setting) {
+            (false, Setting::InternalAddress) if agent.name.contains("flannel") => (
+                "apps",
+                "daemonsets",
+                "FLANNELD_IFACE",
+                json!({"fieldRef": {"apiVersion": "v1", "fieldPath": "status.hostIP"}}),
+            ),
             (false, Setting::InternalAddress) => (
                 "apps",
                 "daemonsets",
@@ -66,6 +74,7 @@ impl Place {
         let value = self
             .value
             .as_str()
+            .or(self.value["fieldRef"]["fieldPath"].as_str())
             .map_or_else(|| self.value.to_string(), str::to_owned);
         format!("{}={value}", self.field.trim_start_matches('/').replace('/', "."))
     }
@@ -84,7 +93,7 @@ impl Place {
         object.edit(&format!("/spec/template/spec/containers/{at}/env"), |env| {
             let (mut all, wanted) = (
                 env.as_array().cloned().unwrap_or_default(),
-                json!({"name": self.field, "value": self.value}),
+                json!({"name": self.field, (if self.value.is_object() { "valueFrom" } else { "value" }): self.value}),
             );
             match all.iter_mut().rfind(|variable| variable["name"] == self.field) {
                 Some(variable) => *variable = wanted,
@@ -93,6 +102,16 @@ impl Place {
             *env = Value::Array(all);
         })
     }
+}
+
+/// All else in the ConfigMap stays as it is written.
+pub fn flannel_network(map: Object, old: IpNet, new: IpNet) -> Edit {
+    map.edit(&format!("/data/{FLANNEL_FILE}"), |file| {
+        *file = json!(
+            file.as_str()
+                .map(|text| text.replace(&format!("\"{old}\""), &format!("\"{new}\"")))
+        );
+    })
 }
 
 /// Why the user has to make a change.

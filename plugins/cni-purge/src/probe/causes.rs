@@ -5,9 +5,13 @@ use std::{
     net::{IpAddr, Ipv4Addr, SocketAddr},
 };
 
-use upkeep::ui::{command, command_on};
+use upkeep::{
+    health::methods::{is_plain, on_node},
+    ui::{command, command_on},
+};
 
 use super::facts::{Answer, BURST, End, Filters, Kind, Node, Packet, Sandbox, Targets};
+use crate::topic::Topic;
 
 /// The gateway of the pods of Calico. The node answers for it by proxy ARP.
 const PROXIED: IpAddr = IpAddr::V4(Ipv4Addr::new(169, 254, 1, 1));
@@ -18,6 +22,13 @@ pub struct Cause<'a> {
     pub node: &'a str,
     pub text: String,
     pub hint: String,
+    pub topic: Topic,
+}
+
+impl Cause<'_> {
+    pub fn about(self, topic: Topic) -> Self {
+        Self { topic, ..self }
+    }
 }
 
 pub struct Network<'a> {
@@ -32,6 +43,7 @@ pub fn cause<'a>(node: &'a Node, text: String, hint: impl Into<String>) -> Cause
         node: &node.name,
         text,
         hint: hint.into(),
+        topic: Topic::Path,
     }
 }
 
@@ -114,15 +126,20 @@ impl<'a> Network<'a> {
     pub fn explain(&self, packet: &Packet<'a>, answer: &Answer) -> Option<Cause<'a>> {
         let (node, ends) = (packet.from.0, || [Some(packet.from), packet.to].into_iter().flatten());
         match (packet.kind, answer) {
-            (Kind::Dns, Answer::Wrong(code)) => {
-                Some(cause(node, format!("DNS answers {code}"), dns_pods("kubectl logs")))
+            (Kind::Dns | Kind::OutsideName, Answer::Wrong(code)) => {
+                let name: String = packet.question().map(|name| format!(" for {name}")).unwrap_or_default();
+                Some(
+                    cause(node, format!("DNS answers {code}{name}"), dns_pods("kubectl logs"))
+                        .about(packet.kind.loss()),
+                )
             }
             (_, Answer::Wrong(address)) => Some(cause(
                 node,
                 format!("it replaces the addresses of its pods with {address}"),
                 "exclude the ranges of all pods from masquerading",
             )),
-            (Kind::FullSize, _) => Some(too_large(packet)),
+            (Kind::FullSize, _) => Some(too_large(packet).about(Topic::LostPackets)),
+            (Kind::NodePort | Kind::NodeToOutside, _) => filter_rule(packet.kind, self.nodes.iter()),
             _ => ends()
                 .find_map(|end| self.fault(end))
                 .or_else(|| ends().find_map(|(node, _)| node_fault(node, packet.address)))
@@ -132,7 +149,9 @@ impl<'a> Network<'a> {
                         .or_else(|| self.missing_route(to.0, packet.from)),
                     None => self.service_fault(packet),
                 })
-                .or_else(|| filter_rule(ends().map(|(node, _)| node))),
+                .or_else(|| filter_rule(packet.kind, ends().map(|(node, _)| node)))
+                // The endpoint of a Service can be on any node.
+                .or_else(|| filter_rule(packet.kind, self.nodes.iter().filter(|_| packet.to.is_none()))),
         }
     }
 
@@ -152,23 +171,29 @@ impl<'a> Network<'a> {
             cause(
                 node,
                 format!("it has no route to the pods of node {}", other.name),
-                format!(
-                    "allow {} between all nodes; else read the log of the CNI's pod on that node",
-                    node.traffic
-                ),
+                "read the log of the CNI's pod on both nodes",
             )
+            .about(Topic::LostPackets)
         })
     }
 
     fn service_fault(&self, packet: &Packet<'a>) -> Option<Cause<'a>> {
         let (node, address) = (packet.from.0, packet.address);
-        if packet.kind == Kind::Dns && !self.targets.has_ready_dns {
-            return Some(cause(
-                node,
-                "DNS does not answer: none of its pods is Ready".to_owned(),
-                dns_pods("kubectl describe pods"),
-            ));
+        if matches!(packet.kind, Kind::Dns | Kind::OutsideName) && !self.targets.has_ready_dns {
+            return Some(
+                cause(
+                    node,
+                    "DNS does not answer: none of its pods is Ready".to_owned(),
+                    dns_pods("kubectl describe pods"),
+                )
+                .about(Topic::LostDns),
+            );
         }
+        self.targets
+            .service
+            .iter()
+            .chain(&self.targets.dns)
+            .find(|known| **known == address)?;
         let filters = node.filters.as_ref()?;
         let text = if node.stack.link("kube-ipvs0").is_some() {
             (!filters.ipvs.contains(&address)).then(|| format!("IPVS has no real server for the Service {address}"))?
@@ -181,11 +206,14 @@ impl<'a> Network<'a> {
             (!has_rule && node.stack.link("cilium_host").is_none())
                 .then(|| format!("kube-proxy has no rule for the Service {address}"))?
         };
-        Some(cause(
-            node,
-            text,
-            command("kubectl logs", ["-n", "kube-system", "-l", "k8s-app=kube-proxy"]),
-        ))
+        Some(
+            cause(
+                node,
+                text,
+                command("kubectl logs", ["-n", "kube-system", "-l", "k8s-app=kube-proxy"]),
+            )
+            .about(packet.kind.loss()),
+        )
     }
 }
 
@@ -240,7 +268,7 @@ pub fn dropping([before, after, mut last]: [Filters; 3]) -> Filters {
     last
 }
 
-fn filter_rule<'a>(nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
+fn filter_rule<'a>(kind: Kind, nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
     let rules = nodes.flat_map(|node| {
         node.filters
             .iter()
@@ -248,14 +276,30 @@ fn filter_rule<'a>(nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
             .map(move |(rule, count)| (node, rule, count))
     });
     let (node, rule, _) = rules.max_by_key(|(_, rule, count)| (rule.contains("FORWARD"), **count))?;
-    Some(cause(
-        node,
-        format!("a filter rule drops the packets of the probe: {rule}"),
-        format!(
-            "before this rule, allow all protocols between pods, and {} between nodes",
-            node.traffic
-        ),
-    ))
+    let text: String = format!("a filter rule drops the packets of the probe: {rule}");
+    // The CNI drops what it does not know, so its rule is no cause.
+    if rule.split(' ').any(|word| word.starts_with("cali")) {
+        return Some(
+            cause(node, text, "if no policy denies them, read the log of Calico there").about(Topic::LostPackets),
+        );
+    }
+    let deletion = node.filters.as_ref()?.deletions.get(rule).filter(|line| is_plain(line));
+    let step: Option<String> = node
+        .traffic
+        .opening(&node.name, rule)
+        .or(deletion.map(|line| format!("to delete the rule, {}", on_node(&node.name, line))));
+    let allow: String = match Kind::BEYOND.contains(&kind) {
+        true => "unless that is intended, allow them".to_owned(),
+        false => format!("allow all protocols between pods, and {} between nodes", node.traffic),
+    };
+    Some(
+        cause(
+            node,
+            text,
+            step.iter().fold(allow, |allow, step| format!("{allow}; {step}")),
+        )
+        .about(Topic::Filter),
+    )
 }
 
 fn too_large<'a>(packet: &Packet<'a>) -> Cause<'a> {

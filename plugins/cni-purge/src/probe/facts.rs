@@ -8,7 +8,7 @@ use std::{
 use ipnet::IpNet;
 use serde::Serialize;
 
-use crate::checks::PROBED;
+use crate::{checks::PROBED, cli::Server, survey::Resolver, topic::Topic, traffic::Traffic};
 
 /// How many packets stand out in a counter that other traffic raises too.
 pub const BURST: u64 = 40;
@@ -26,6 +26,19 @@ pub struct Targets {
     pub has_ready_dns: bool,
     /// The namespaces with network policies. An empty name stands for policies of the whole cluster.
     pub guarded: BTreeSet<String>,
+    /// From the configuration of kubeadm.
+    pub service_cidrs: Vec<IpNet>,
+    pub node_port: Option<NodePort>,
+    pub outside: Option<Server>,
+}
+
+/// One that each node serves.
+#[derive(Debug)]
+pub struct NodePort {
+    pub service: String,
+    pub port: u16,
+    /// They show whether its application listens at all.
+    pub endpoints: Vec<SocketAddr>,
 }
 
 #[derive(Debug, Clone)]
@@ -38,6 +51,7 @@ pub struct Pod {
     /// The first TCP port of its containers.
     pub port: Option<u16>,
     pub is_ready: bool,
+    pub uses_cluster_dns: bool,
     /// Whether this run has created it.
     pub is_own: bool,
 }
@@ -49,8 +63,12 @@ pub struct Node {
     /// The settings of links that are 0: `ipv4/conf/eth0/forwarding`.
     pub off: BTreeSet<String>,
     pub sandboxes: Vec<Sandbox>,
-    /// What its CNI sends to other nodes, for a sentence.
-    pub traffic: String,
+    /// What its CNI sends to other nodes.
+    pub traffic: Traffic,
+    /// Its InternalIP.
+    pub address: Option<IpAddr>,
+    /// The address that it finds for the server of `--probe-to`.
+    pub outside: Option<IpAddr>,
     /// Only read after a packet was lost.
     pub filters: Option<Filters>,
 }
@@ -62,6 +80,8 @@ pub struct Sandbox {
     pub address: IpAddr,
     /// How `probe.sh` finds it: the ID of a process, and a part of its cgroup.
     pub process: String,
+    /// Empty unless it uses the DNS of the cluster.
+    pub resolver: Resolver,
     pub stack: Stack,
 }
 
@@ -98,6 +118,8 @@ pub struct Route {
 pub struct Filters {
     /// How many packets each rule has dropped.
     pub drops: BTreeMap<String, u64>,
+    /// The commands that delete those of nftables.
+    pub deletions: BTreeMap<String, String>,
     /// The rules with the addresses of the Services. Nothing if no rules could be read.
     pub services: Option<String>,
     /// The virtual services that have a real server.
@@ -117,6 +139,14 @@ pub enum Kind {
     Source,
     Service,
     Dns,
+    /// From a node to the next one.
+    NodePort,
+    /// From a node to an endpoint of that Service. No report has it.
+    Endpoint,
+    NodeToOutside,
+    Outside,
+    /// Whether a pod resolves the name of that server.
+    OutsideName,
 }
 
 /// A pod, and its node.
@@ -125,11 +155,13 @@ pub type End<'a> = (&'a Node, &'a Sandbox);
 #[derive(Debug, Clone, Copy)]
 pub struct Packet<'a> {
     pub kind: Kind,
-    /// With [`Kind::NodeToPod`], its node sends.
+    /// With some kinds, its node sends.
     pub from: End<'a>,
     /// Nothing for a Service.
     pub to: Option<End<'a>>,
     pub address: SocketAddr,
+    /// What [`Kind::OutsideName`] asks for.
+    pub name: &'a str,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -155,9 +187,36 @@ impl Kind {
         Self::Dns,
     ];
 
+    /// Only `doctor` sends these.
+    pub const BEYOND: [Self; 5] = [
+        Self::NodePort,
+        Self::Endpoint,
+        Self::NodeToOutside,
+        Self::Outside,
+        Self::OutsideName,
+    ];
+
+    pub fn is_from_node(self) -> bool {
+        matches!(
+            self,
+            Self::NodeToPod | Self::NodePort | Self::Endpoint | Self::NodeToOutside
+        )
+    }
+
+    /// The symptom if it gets lost.
+    pub fn loss(self) -> Topic {
+        match self {
+            Self::Service | Self::NodePort | Self::Endpoint => Topic::LostService,
+            Self::Dns => Topic::LostDns,
+            Self::NodeToOutside | Self::Outside | Self::OutsideName => Topic::LostOutside,
+            _ => Topic::LostPackets,
+        }
+    }
+
     pub fn check(self) -> &'static str {
         match self {
-            Self::Service => PROBED[1],
+            Self::Service | Self::NodePort | Self::Endpoint => PROBED[1],
+            Self::NodeToOutside | Self::Outside | Self::OutsideName => PROBED[3],
             Self::Dns => PROBED[2],
             _ => PROBED[0],
         }
@@ -203,6 +262,17 @@ impl Stack {
 }
 
 impl Packet<'_> {
+    /// The name in a query. Nothing if the pod does not know the domain of the cluster.
+    pub fn question(&self) -> Option<String> {
+        match self.kind {
+            Kind::OutsideName => Some(self.name.to_owned()),
+            _ => Some(format!(
+                "kubernetes.default.svc.{}",
+                self.from.1.resolver.domain.as_ref()?
+            )),
+        }
+    }
+
     /// The largest packet that both pods allow. Cilium limits it in the route.
     pub fn full_size(&self) -> u32 {
         let limits =

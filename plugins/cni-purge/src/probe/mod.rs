@@ -13,7 +13,7 @@ mod targets;
 #[cfg(test)]
 mod tests;
 
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
 use futures::{StreamExt as _, future::join_all, stream};
 use upkeep::{Error, Result, finding::Level, pods::Role, ssh::Script, ui::Ui};
@@ -22,13 +22,22 @@ use self::{
     causes::Network,
     facts::{Answer, Node, Packet, Targets},
     report::unread,
+    send::{PATIENT, QUICK},
 };
 pub use self::{
     facts::Kind,
     paths::Paths,
     report::{Report, Sent},
 };
-use crate::{access::Access, decide::unread::Unread, gather::cluster::Reader};
+use crate::{
+    access::Access,
+    cli::Server,
+    decide::unread::Unread,
+    facts::RangeSource,
+    gather::cluster::Reader,
+    survey::Service,
+    traffic::{Traffic, cidrs, internal_ip},
+};
 
 const SCRIPT: Script = Script::on_node(include_str!("probe.sh"));
 /// How many temporary pods start at the same time.
@@ -45,6 +54,15 @@ pub struct Probe<'a> {
     pub fresh: &'a [&'a str],
     /// Otherwise it leaves out the nodes without a suitable pod.
     pub starts_pods: bool,
+    pub beyond: Beyond<'a>,
+}
+
+/// Where [`Kind::BEYOND`] goes.
+#[derive(Default)]
+pub struct Beyond<'a> {
+    /// One of them can have a NodePort.
+    pub services: &'a [Service],
+    pub outside: Option<&'a Server>,
 }
 
 impl Probe<'_> {
@@ -86,13 +104,19 @@ impl Probe<'_> {
         if targets.pods.len() > known {
             nodes = self.look(&targets, &mut gaps).await;
         }
-        let mut answers = self.send(&Network::new(&nodes, &targets).packets(self.kinds)).await;
+        let packets: Vec<Packet<'_>> = Network::new(&nodes, &targets).packets(self.kinds);
+        let mut answers: Vec<Answer> = self.send(&packets, &BTreeSet::new(), QUICK).await;
+        let worked = packets
+            .iter()
+            .zip(&answers)
+            .filter(|(_, answer)| **answer == Answer::Works);
+        let worked: BTreeSet<(String, String)> = worked.map(|(packet, _)| packet.key()).collect();
         // A pod can have ended meanwhile.
         if answers.iter().any(|answer| *answer != Answer::Works) {
             live.set("following the lost packets");
             nodes = self.look(&targets, &mut gaps).await;
             let packets: Vec<Packet<'_>> = Network::new(&nodes, &targets).packets(self.kinds);
-            answers = self.send(&packets).await;
+            answers = self.send(&packets, &worked, PATIENT).await;
             let lost = packets
                 .iter()
                 .zip(&answers)
@@ -121,7 +145,14 @@ impl Probe<'_> {
 
     async fn targets(&self) -> Result<std::result::Result<Targets, Unread>> {
         let reader = Reader::new(self.access.api()?);
-        let targets: Targets = targets::read(&reader).await;
+        let mut targets: Targets = targets::read(&reader).await;
+        targets.service_cidrs = cidrs(&self.access.cluster, |source| *source == RangeSource::ServiceSubnet);
+        targets.node_port = targets::node_port(self.beyond.services, &targets.guarded);
+        targets.outside = self
+            .beyond
+            .outside
+            .filter(|_| self.kinds.contains(&Kind::Outside))
+            .cloned();
         Ok(reader.unread().pop_first().map_or(Ok(targets), |(what, why)| {
             Err(unread(
                 format!("no packet was sent: cannot read {what}: {why}"),
@@ -139,13 +170,25 @@ impl Probe<'_> {
     }
 
     async fn look(&self, targets: &Targets, gaps: &mut Vec<Unread>) -> Vec<Node> {
+        let input: String = targets
+            .outside
+            .iter()
+            .map(|server| format!("{}\n", server.host))
+            .collect();
         let each = self.nodes.iter().map(async |name| {
-            self.call(name, "look", "").await.map(|output| Node {
+            self.call(name, "look", &input).await.map(|output| Node {
                 traffic: self
                     .access
                     .local(name)
-                    .map(crate::traffic::between_nodes)
+                    .map(|local| Traffic::of(local, &self.access.cluster))
                     .unwrap_or_default(),
+                address: self
+                    .access
+                    .cluster
+                    .nodes
+                    .iter()
+                    .find(|node| node.name == *name)
+                    .and_then(internal_ip),
                 ..parse::node(name, &output, targets)
             })
         });
@@ -167,28 +210,61 @@ impl Probe<'_> {
             .any(|one| one.pod.is_own || (!self.fresh.contains(&node.name.as_str()) && targets.is_open(one)))
     }
 
+    /// CoreDNS does not ask the DNS of the cluster, and its query to itself takes another way than that of an application.
+    fn lacks_client(&self, node: &Node, targets: &Targets) -> bool {
+        self.kinds.contains(&Kind::Dns)
+            && !node
+                .sandboxes
+                .iter()
+                .any(|one| one.pod.uses_cluster_dns && targets.is_open(one))
+    }
+
     /// Returns the nodes on which none has started.
     async fn add_pods(&self, nodes: &[Node], targets: &mut Targets, gaps: &mut Vec<Unread>) -> Vec<String> {
         let Some(pods) = self.access.pods.as_ref().filter(|_| self.starts_pods) else {
             return Vec::new();
         };
+        // Where other pods get no sandbox, one more would only cost its time limit.
+        let starts_pods = |node: &Node| {
+            self.access
+                .cluster
+                .pod_errors
+                .iter()
+                .all(|error| error.node != node.name)
+        };
         let (mut failed, empty) = (
             Vec::<String>::new(),
-            nodes.iter().filter(|node| self.lacks_pod(node, targets)),
+            nodes.iter().filter(|node| {
+                self.lacks_pod(node, targets) || (self.lacks_client(node, targets) && starts_pods(node))
+            }),
         );
         let started = stream::iter(empty).map(async |node| {
             (
-                &node.name,
+                node,
                 pods.start(&node.name, Role::Network, self.limit, self.limit * 6).await,
             )
         });
-        let started: Vec<(&String, Result<_>)> = started.buffered(AT_ONCE).collect().await;
+        let started: Vec<(&Node, Result<_>)> = started.buffered(AT_ONCE).collect().await;
         for (node, pod) in started {
-            failed.extend(pod.is_err().then(|| node.clone()));
+            failed.extend(pod.is_err().then(|| node.name.clone()));
             match pod {
                 Ok(pod) => targets.pods.extend(targets::pod(pod, true)),
+                Err(error) if !self.lacks_pod(node, targets) => gaps.push(Unread {
+                    level: if pods.check_possible(&node.name).await.is_ok() {
+                        Level::Warn
+                    } else {
+                        Level::Info
+                    },
+                    ..unread(
+                        format!(
+                            "{}: DNS as an application uses it, for lack of a pod: {error}",
+                            node.name
+                        ),
+                        "",
+                    )
+                }),
                 Err(error) => gaps.push(unread(
-                    format!("{node}: no pod to send from: {error}"),
+                    format!("{}: no pod to send from: {error}", node.name),
                     error.hints().join("; "),
                 )),
             }

@@ -1,15 +1,14 @@
 //! Turns the output of `probe.sh` into facts.
 
-use std::{
-    collections::BTreeSet,
-    net::{IpAddr, Ipv4Addr, SocketAddr},
-    str::FromStr,
-};
+use std::{net::IpAddr, str::FromStr};
 
-use ipnet::IpNet;
 use upkeep::ssh::sections;
 
 use super::facts::{Answer, Filters, Kind, Link, Node, Packet, Route, Sandbox, Stack, Targets};
+use crate::{
+    survey::{Resolver, rules::of_ipvs},
+    traffic::network,
+};
 
 pub fn node(name: &str, output: &[u8], targets: &Targets) -> Node {
     let mut node = Node {
@@ -20,6 +19,12 @@ pub fn node(name: &str, output: &[u8], targets: &Targets) -> Node {
         let text = String::from_utf8_lossy(section.content);
         match section.kind.as_str() {
             "node" => node.stack = stack(&text),
+            "outside" => {
+                node.outside = text
+                    .split_whitespace()
+                    .filter_map(|word| word.parse().ok())
+                    .min_by_key(IpAddr::is_ipv6)
+            }
             "off" => node.off = text.lines().map(str::to_owned).collect(),
             _ => node.sandboxes.extend(sandboxes(&section.name, &text, targets)),
         }
@@ -38,6 +43,7 @@ fn sandboxes(process: &str, text: &str, targets: &Targets) -> Vec<Sandbox> {
             address,
             process: process.to_owned(),
             stack: stack(text),
+            resolver: Resolver::parse(if pod.uses_cluster_dns { text } else { "" }),
         })
     });
     each.filter(|one| one.stack.link_with(one.address).is_some()).collect()
@@ -52,15 +58,12 @@ fn after<T: FromStr>(line: &str, key: &str) -> Option<T> {
         .ok()
 }
 
-fn network(word: &str) -> Option<IpNet> {
-    word.parse()
-        .ok()
-        .or_else(|| word.parse::<IpAddr>().ok().map(IpNet::from))
-}
-
 pub fn stack(text: &str) -> Stack {
     let mut stack = Stack::default();
-    for line in text.lines() {
+    for line in text
+        .lines()
+        .take_while(|line| !line.starts_with("nameserver") && !line.starts_with("search"))
+    {
         if let Some(line) = line.strip_prefix("route ") {
             stack.routes.extend(route(line));
         } else if let (Some(address), Some(link)) = (
@@ -108,13 +111,23 @@ pub fn filters(output: &[u8]) -> Filters {
         let text = String::from_utf8_lossy(section.content);
         match section.kind.as_str() {
             "services" => filters.services.get_or_insert_default().push_str(&text),
-            "ipvs" => filters.ipvs = ipvs(&text),
+            "ipvs" => filters.ipvs = of_ipvs(&text).into_keys().map(|(address, _)| address).collect(),
             _ => {
                 let mut place = section.name.clone();
+                let mut chain: &str = "";
                 for line in text.lines() {
-                    if let Some(table) = line.strip_prefix('*') {
+                    let (line, handle) = line.rsplit_once(" # handle ").unwrap_or((line, ""));
+                    if let Some(name) = line.strip_prefix("\tchain ") {
+                        chain = name.trim_end_matches(" {");
+                    } else if let Some(table) = line.strip_prefix('*') {
                         place = format!("{} -t {table}", section.name);
                     } else if let Some((rule, count)) = counted(line) {
+                        if let Some(table) = place.strip_prefix("nftables ") {
+                            filters.deletions.insert(
+                                format!("{place} {rule}"),
+                                format!("nft delete rule {table} {chain} handle {handle}"),
+                            );
+                        }
                         let sum = filters.drops.entry(format!("{place} {rule}")).or_default();
                         *sum = sum.saturating_add(count);
                     }
@@ -140,23 +153,6 @@ fn counted(line: &str) -> Option<(String, u64)> {
     Some((rule, counters.split([':', ' ']).next()?.parse().ok()?))
 }
 
-/// In `/proc/net/ip_vs`, the real servers follow their service: `TCP  0A600001:01BB rr`.
-fn ipvs(text: &str) -> BTreeSet<SocketAddr> {
-    let pairs = text.lines().zip(text.lines().skip(1));
-    let served = pairs.filter(|(line, next)| !line.contains("->") && next.contains("->"));
-    let address = |line: &str| {
-        let (address, port) = line.split_whitespace().nth(1)?.rsplit_once(':')?;
-        Some(SocketAddr::new(
-            u32::from_str_radix(address, 16).map_or_else(
-                |_| address.trim_matches(['[', ']']).parse().ok(),
-                |number| Some(Ipv4Addr::from(number).into()),
-            )?,
-            u16::from_str_radix(port, 16).ok()?,
-        ))
-    };
-    served.filter_map(|(line, _)| address(line)).collect()
-}
-
 /// How many packets of this kind have come to closed ports, by `/proc/net/snmp` and `snmp6` of the receiver.
 pub fn arrivals(packet: &Packet<'_>, text: &str) -> Option<u64> {
     let (protocol, counter) = match packet.kind {
@@ -179,18 +175,11 @@ pub fn arrivals(packet: &Packet<'_>, text: &str) -> Option<u64> {
 
 pub fn answer(packet: &Packet<'_>, code: &str, text: &str) -> Answer {
     match (code, packet.kind) {
-        ("126" | "127", Kind::Service | Kind::Dns | Kind::Tcp | Kind::Udp) => {
-            Answer::Unknown("bash is not installed".to_owned())
+        ("126" | "127", Kind::NodeToPod | Kind::PodToPod | Kind::FullSize | Kind::Source) => {
+            Answer::Unknown("ping is not installed".to_owned())
         }
-        ("126" | "127", _) => Answer::Unknown("ping is not installed".to_owned()),
-        // A server without the reverse zone answers NXDOMAIN.
-        ("0", Kind::Dns) => match text.trim().parse::<u8>().map(|flags| flags & 15) {
-            Ok(0 | 3) => Answer::Works,
-            Ok(2) => Answer::Wrong("SERVFAIL".to_owned()),
-            Ok(5) => Answer::Wrong("REFUSED".to_owned()),
-            Ok(code) => Answer::Wrong(format!("error {code}")),
-            Err(_) => Answer::Lost,
-        },
+        ("126" | "127", _) => Answer::Unknown("bash is not installed".to_owned()),
+        ("0", Kind::Dns | Kind::OutsideName) => dns_answer(packet, text),
         // The second half of an entry of conntrack is the reply.
         ("0", Kind::Source) => match text
             .split_whitespace()
@@ -204,5 +193,23 @@ pub fn answer(packet: &Packet<'_>, code: &str, text: &str) -> Answer {
         ("0", Kind::Tcp | Kind::Udp) if text != "open" => Answer::Sent,
         ("0", _) => Answer::Works,
         _ => Answer::Lost,
+    }
+}
+
+/// Each of the four queries has a line, whose last number has the error code.
+fn dns_answer(packet: &Packet<'_>, text: &str) -> Answer {
+    let codes: Vec<u8> = text
+        .lines()
+        .filter_map(|line| Some(line.rsplit(' ').next()?.parse::<u8>().ok()? & 15))
+        .collect();
+    match codes.iter().max().filter(|_| codes.len() == 4) {
+        None => Answer::Lost,
+        Some(0) => Answer::Works,
+        // A server can lack the reverse zone.
+        Some(3) if packet.question().is_none() => Answer::Works,
+        Some(2) => Answer::Wrong("SERVFAIL".to_owned()),
+        Some(3) => Answer::Wrong("NXDOMAIN".to_owned()),
+        Some(5) => Answer::Wrong("REFUSED".to_owned()),
+        Some(code) => Answer::Wrong(format!("error {code}")),
     }
 }

@@ -8,6 +8,7 @@ use super::{
     Probe,
     facts::{Answer, End, Kind, Node, Packet, Targets},
     plan::CLOSED,
+    send::PATIENT,
 };
 
 /// How many workloads of namespaces with policies take part, and how many others.
@@ -31,10 +32,17 @@ impl Probe<'_> {
                 .into_iter()
                 .unzip();
         let mut paths = Paths::new();
-        for ([from, to], answer) in names
-            .into_iter()
-            .zip(self.answers(&Vec::from_iter(packets.iter().enumerate())).await)
-        {
+        let mut answers: Vec<Answer> = self.answers(&Vec::from_iter(packets.iter().enumerate()), PATIENT).await;
+        let lost = Vec::from_iter(
+            packets
+                .iter()
+                .enumerate()
+                .filter(|(at, _)| answers[*at] == Answer::Lost),
+        );
+        for ((at, _), answer) in lost.iter().zip(self.answers(&lost, PATIENT).await) {
+            answers[*at] = answer;
+        }
+        for ([from, to], answer) in names.into_iter().zip(answers) {
             if let Answer::Unknown(why) = answer {
                 return Err(unknown(format!("{from}: {why}")));
             }
@@ -101,6 +109,7 @@ fn connections<'a>(workloads: &[(String, End<'a>)], targets: &Targets) -> Vec<([
                         kind,
                         from: *from,
                         to: None,
+                        name: "",
                         address,
                     },
                 )

@@ -43,9 +43,90 @@ impl<'a> Network<'a> {
             (
                 !end.1.pod.is_own,
                 self.fault(*end).is_some(),
+                !end.1.pod.uses_cluster_dns,
                 end.1.pod.namespace != "kube-system",
             )
         })
+    }
+
+    /// That of the pod, unless a query would leave the cluster.
+    pub fn name_server(&self, (node, sandbox): End<'a>) -> Option<SocketAddr> {
+        let is_inside = |server: &&IpAddr| {
+            let is_service: bool = self.targets.dns.iter().any(|dns| dns.ip() == **server)
+                || self.targets.service_cidrs.iter().any(|cidr| cidr.contains(*server));
+            is_service || (node.stack.link_with(**server).is_some() && !server.is_loopback())
+        };
+        sandbox
+            .resolver
+            .servers
+            .first()
+            .filter(is_inside)
+            .map(|server| SocketAddr::new(*server, 53))
+    }
+
+    /// The packets of a node that go to no pod. `next` is its neighbour in the ring.
+    fn to_servers(&self, from: End<'a>, next: &Node) -> Vec<Packet<'a>> {
+        let Targets {
+            service,
+            dns,
+            node_port,
+            outside,
+            ..
+        } = self.targets;
+        let is_own_family = |address: &SocketAddr| address.is_ipv6() == from.1.address.is_ipv6();
+        let dns: Option<SocketAddr> = dns
+            .iter()
+            .copied()
+            .find(is_own_family)
+            .map(|usual| self.name_server(from).filter(is_own_family).unwrap_or(usual));
+        let mut all: Vec<(Kind, Option<SocketAddr>)> = vec![
+            (Kind::Service, service.iter().copied().find(is_own_family)),
+            (Kind::Dns, dns),
+        ];
+        // Tenants can give a Service endpoints outside of the cluster.
+        let has = |node: &Node, endpoint: &SocketAddr| node.sandboxes.iter().any(|one| one.address == endpoint.ip());
+        if let Some(port) = node_port.as_ref().filter(|port| {
+            port.endpoints
+                .iter()
+                .all(|endpoint| self.nodes.iter().any(|node| has(node, endpoint)))
+        }) {
+            all.push((
+                Kind::NodePort,
+                next.address.map(|address| SocketAddr::new(address, port.port)),
+            ));
+            all.extend(
+                port.endpoints
+                    .iter()
+                    .filter(|endpoint| has(from.0, endpoint))
+                    .map(|endpoint| (Kind::Endpoint, Some(*endpoint))),
+            );
+        }
+        if let Some(server) = outside {
+            let address: Option<SocketAddr> = server
+                .address()
+                .or(from.0.outside)
+                .map(|address| SocketAddr::new(address, server.port));
+            all.extend([
+                (Kind::NodeToOutside, address),
+                (Kind::Outside, address),
+                (
+                    Kind::OutsideName,
+                    dns.filter(|_| server.address().is_none() && address.is_some()),
+                ),
+            ]);
+        }
+        let name: &str = outside.as_ref().map_or("", |server| &server.host);
+        all.into_iter()
+            .filter_map(|(kind, address)| {
+                Some(Packet {
+                    kind,
+                    from,
+                    to: None,
+                    address: address.filter(is_own_family)?,
+                    name,
+                })
+            })
+            .collect()
     }
 
     pub fn packets(&self, kinds: &[Kind]) -> Vec<Packet<'a>> {
@@ -58,6 +139,7 @@ impl<'a> Network<'a> {
             kind,
             from,
             to: Some(to),
+            name: "",
             address: SocketAddr::new(to.1.address, CLOSED),
         };
         let mut packets: Vec<Packet<'a>> = Vec::new();
@@ -69,19 +151,7 @@ impl<'a> Network<'a> {
                         .map(|kind| between(kind, from, samples[peer])),
                 );
             }
-            for (kind, addresses) in [(Kind::Service, &self.targets.service), (Kind::Dns, &self.targets.dns)] {
-                packets.extend(
-                    addresses
-                        .iter()
-                        .filter(|address| address.is_ipv6() == is_v6)
-                        .map(|&address| Packet {
-                            kind,
-                            from,
-                            to: None,
-                            address,
-                        }),
-                );
-            }
+            packets.extend(self.to_servers(from, samples[(at + 1) % samples.len()].0));
             let others = from
                 .0
                 .sandboxes
@@ -125,10 +195,17 @@ impl Packet<'_> {
             Kind::Tcp => ("knock", self.address.port().to_string()),
             Kind::Udp => ("datagrams", self.address.port().to_string()),
             Kind::Source => ("source", sandbox.address.to_string()),
-            Kind::Service => ("connect", self.address.port().to_string()),
-            Kind::Dns => ("query", reverse_query(address)),
+            Kind::NodePort => ("nodeport", self.address.port().to_string()),
+            Kind::Service | Kind::Endpoint | Kind::NodeToOutside | Kind::Outside => {
+                ("connect", self.address.port().to_string())
+            }
+            Kind::Dns | Kind::OutsideName => (
+                "query",
+                self.question()
+                    .map_or_else(|| reverse_query(address), |name| query(&format!("{name}."), 1)),
+            ),
         };
-        let process = if self.kind == Kind::NodeToPod {
+        let process = if self.kind.is_from_node() {
             "- -"
         } else {
             &sandbox.process
@@ -137,7 +214,7 @@ impl Packet<'_> {
     }
 }
 
-/// Asks the DNS server for its own name, which needs no cluster domain. As a format of printf.
+/// Asks the DNS server for its own name, which needs no cluster domain.
 fn reverse_query(address: IpAddr) -> String {
     let name: String = match address {
         IpAddr::V4(address) => address
@@ -148,9 +225,14 @@ fn reverse_query(address: IpAddr) -> String {
             format!("{:x}.{:x}.{name}", byte & 15, byte >> 4)
         }),
     };
+    query(&name, 12)
+}
+
+/// As a format of printf. `record` is the number of its type.
+fn query(name: &str, record: u8) -> String {
     let name: String = name
         .split('.')
         .map(|label| format!(r"\{:03o}{label}", label.len()))
         .collect();
-    format!(r"up\1\0\0\1\0\0\0\0\0\0{name}\0\14\0\1")
+    format!(r"up\1\0\0\1\0\0\0\0\0\0{name}\0\{record:o}\0\1")
 }

@@ -7,17 +7,20 @@ stack() {
 }
 
 # One process of each pod. The pause container comes first, because other programs can create further networks.
+# The input can have a name that the node resolves.
 look() {
 	for tool in nsenter ip timeout; do command -v $tool >/dev/null || { echo "$tool is not installed" >&2 && exit 1; }; done
 	text=$(stack $$) || exit
 	section node '' "$text"
 	section off '' "$(cd /proc/sys/net && grep -slx 0 ipv?/conf/*/forwarding ipv4/conf/*/proxy_arp)"
+	read -r name && section outside '' "$(timeout 3 getent ahosts "$name")"
 	seen=''
 	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) /proc/[0-9]*/cgroup |
 		while IFS=/: read -r _ _ pid _ pod; do
 			case $seen in *"$pod"*) continue ;; esac
 			seen=$seen$pod
-			[ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || section pod "$pid $pod" "$(stack "$pid" 2>/dev/null | head -n 500)"
+			[ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || section pod "$pid $pod" "$(stack "$pid" 2>/dev/null | head -n 500
+				timeout 1 grep -sE -D skip -m 9 -o '^(nameserver|search) .{1,250}' "/proc/$pid/root/etc/resolv.conf")"
 		done
 }
 
@@ -32,20 +35,21 @@ filters() {
 		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses" | grep -v KUBE-MARK-MASQ)"
 	done
 	nft list tables 2>/dev/null | grep -vE ' ip6? (filter|nat|mangle|raw|security)$' | while read -r _ family name; do
-		rules=$(nft list table "$family" "$name")
-		section drops "nftables $family $name" "$(printf '%s\n' "$rules" | grep -E ' packets .* (drop|reject)')"
+		rules=$(nft -a list table "$family" "$name")
+		section drops "nftables $family $name" "$(printf '%s\n' "$rules" | grep -E '^.chain | packets .* (drop|reject)')"
 		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses")"
 	done
 	section ipvs '' "$(cat /proc/net/ip_vs 2>/dev/null)"
 }
 
-inside() { timeout 2 nsenter -t "$pid" -n "$@"; }
+inside() { timeout "$seconds" nsenter -t "$pid" -n "$@"; }
 
 # Exit code 127 means that the node lacks a program.
 packet() {
 	case $kind in
 	ping) inside $ping -q -c 1 -W 1 -s "$argument" "$address" >/dev/null ;;
 	connect) inside bash -c ': <"/dev/tcp/$0/$1"' "$address" "$argument" ;;
+	nodeport) inside bash -c 'for ((n = 0; n < $2; n++)); do : <"/dev/tcp/$0/$1" || exit; done' "$address" "$argument" "$times" ;;
 	knock)
 		inside bash -c 'for ((n = 0; n < $2; n++)); do
 			said=$({ : <"/dev/tcp/$0/$1"; } 2>&1) && echo open && exit
@@ -54,8 +58,10 @@ packet() {
 		;;
 	datagrams) inside bash -c 'for ((n = 0; n < $2; n++)); do echo >"/dev/udp/$0/$1"; done' "$address" "$argument" "$times" ;;
 	query)
-		inside bash -c 'exec 3<>"/dev/udp/$0/53" && printf "$1" >&3 &&
-			dd bs=512 count=1 <&3 2>/dev/null | od -An -tu1 -j3 -N1' "$address" "$argument"
+		# Each query can reach another pod of DNS. bash would send each line of it alone.
+		inside bash -c 'for n in 1 2 3 4; do
+			exec 3<>"/dev/udp/$0/53" && printf "$1" | dd obs=512 >&3 && dd bs=4 count=1 <&3 || exit
+		done | od -An -v -tu1 -w4' "$address" "$argument"
 		;;
 	source)
 		inside $ping -q -c 1 -W 1 "$address" >/dev/null || return
@@ -68,7 +74,7 @@ packet() {
 packets() {
 	case $kind in
 	ping) inside $ping -q -c "$times" -i 0.02 -W 1 -s "$argument" "$address" ;;
-	connect | knock) inside bash -c 'for ((n = 0; n < $2; n++)); do : <"/dev/tcp/$0/$1" & done; wait' "$address" "$argument" "$times" ;;
+	connect | knock | nodeport) inside bash -c 'for ((n = 0; n < $2; n++)); do : <"/dev/tcp/$0/$1" & done; wait' "$address" "$argument" "$times" ;;
 	datagrams) packet ;;
 	query) kind=datagrams argument=53 && packet ;;
 	esac >/dev/null || true
@@ -86,7 +92,7 @@ each() {
 		case $address in *:*) ! command -v ping6 >/dev/null || ping=ping6 ;; esac
 		{
 			grep -qs "$pod" "/proc/$pid/cgroup" || exit
-			text=$($1 2>/dev/null) || text=$($1 2>/dev/null)
+			text=$($1 2>/dev/null)
 			# bash writes each line alone, and those of other jobs would come between. One small write stays whole.
 			section $? "$number" "$text" | dd obs=4096 2>/dev/null
 		} &
@@ -100,5 +106,5 @@ send() { each packet; }
 burst() { each packets; }
 arrivals() { each counters; }
 
-read -r function times
+read -r function times seconds
 "$function"

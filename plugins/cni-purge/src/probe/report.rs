@@ -6,21 +6,21 @@ use std::{
 };
 
 use serde::Serialize;
-use upkeep::{
-    finding::{Finding, Level},
-    ui::list,
-};
+use upkeep::{finding::Level, ui::list};
 
 use super::{
     causes::{Cause, Network, cause},
-    facts::{Answer, Kind, Packet},
+    facts::{Answer, Kind, Packet, Targets},
 };
-use crate::decide::unread::Unread;
+use crate::{
+    decide::unread::Unread,
+    topic::{Found, Topic, on_nodes},
+};
 
 #[derive(Debug, Default)]
 pub struct Report {
     pub packets: Vec<Sent>,
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Found>,
     pub unread: Vec<Unread>,
 }
 
@@ -72,6 +72,7 @@ pub fn unread(evidence: String, hint: impl Into<String>) -> Unread {
     }
 }
 
+type Check = (&'static str, Topic);
 /// Two nodes, and whether it is IPv6.
 type Pair<'a> = (&'a str, &'a str, bool);
 
@@ -91,9 +92,22 @@ impl<'a> Network<'a> {
             .filter(|(packet, answer)| packet.kind == Kind::PodToPod && **answer == Answer::Lost);
         let cut: BTreeSet<Pair<'_>> = lost.map(|(packet, _)| pair(packet)).collect();
         let mut report = Report::default();
-        let mut causes: BTreeMap<(String, String), (&'static str, BTreeSet<&str>)> = BTreeMap::new();
+        let mut causes: BTreeMap<(String, String), (Check, BTreeSet<&str>)> = BTreeMap::new();
         let mut unknown: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        let failing = |kind: Kind| {
+            packets
+                .iter()
+                .zip(answers)
+                .filter(move |(packet, answer)| packet.kind == kind && **answer != Answer::Works)
+                .map(|(packet, _)| &packet.from.0.name)
+        };
+        // A NodePort proves nothing if its application does not listen.
+        let is_unserved: bool = failing(Kind::Endpoint).next().is_some();
+        let offline: BTreeSet<&String> = failing(Kind::NodeToOutside).collect();
         for (packet, answer) in packets.iter().zip(answers) {
+            if packet.kind == Kind::Endpoint || (packet.kind == Kind::NodePort && is_unserved) {
+                continue;
+            }
             // They get lost for the same reason as the small ones.
             if matches!(packet.kind, Kind::FullSize | Kind::Tcp | Kind::Udp | Kind::Source)
                 && *answer != Answer::Works
@@ -105,16 +119,27 @@ impl<'a> Network<'a> {
             report.packets.push(Sent {
                 kind: packet.kind,
                 from_node: packet.from.0.name.clone(),
-                from_pod: (packet.kind != Kind::NodeToPod).then(|| packet.from.1.pod.to_string()),
+                from_pod: (!packet.kind.is_from_node()).then(|| packet.from.1.pod.to_string()),
                 to_node: packet.to.map(|(node, _)| node.name.clone()),
                 address: packet.address.ip(),
                 works: judged.is_ok().then_some(*answer == Answer::Works),
             });
-            let Cause { node, text, hint } = match judged {
+            let Cause {
+                node,
+                text,
+                hint,
+                topic,
+            } = match judged {
                 Ok(Some(cause)) => cause,
                 // DNS runs in pods.
-                Ok(None) if *answer == Answer::Works || (packet.kind == Kind::Dns && !cut.is_empty()) => continue,
-                Ok(None) => unexplained(packet, &cut),
+                Ok(None)
+                    if *answer == Answer::Works
+                        || (matches!(packet.kind, Kind::Dns | Kind::OutsideName) && !cut.is_empty()) =>
+                {
+                    continue;
+                }
+                Ok(None) if packet.kind == Kind::Outside && offline.contains(&packet.from.0.name) => continue,
+                Ok(None) => unexplained(packet, &cut, self.targets).about(packet.kind.loss()),
                 Err(why) => {
                     unknown.entry(why).or_default().insert(&packet.from.0.name);
                     continue;
@@ -129,33 +154,68 @@ impl<'a> Network<'a> {
                     },
                     hint,
                 ))
-                .or_insert((packet.kind.check(), BTreeSet::new()))
+                .or_insert(((packet.kind.check(), topic), BTreeSet::new()))
                 .1
                 .insert(node);
         }
-        report
-            .findings
-            .extend(causes.into_iter().map(|((text, hint), (id, names))| {
-                Finding {
-                    nodes: names.iter().copied().map(str::to_owned).collect(),
-                    ..Finding::new(
-                        id,
-                        Level::Crit,
-                        format!(
-                            "{} {}: {text}",
-                            if names.len() == 1 { "node" } else { "nodes" },
-                            list(&names, 5)
-                        ),
-                    )
-                    .hint(hint)
-                }
-            }));
+        for ((text, hint), ((id, topic), names)) in causes {
+            let nodes: Vec<String> = names.into_iter().map(str::to_owned).collect();
+            report
+                .findings
+                .push(Found::new(topic, on_nodes(id, nodes, &text).hint(hint)));
+        }
+        self.add_unsent(packets, &mut report);
         report.unread.extend(
             unknown
                 .into_iter()
                 .map(|(why, names)| unread(format!("{}: a packet has no result: {why}", list(names, 5)), "")),
         );
         report
+    }
+
+    /// What was not sent: to a server that a node does not resolve, and to a name server outside of the cluster.
+    fn add_unsent(&self, packets: &[Packet<'a>], report: &mut Report) {
+        if let Some(server) = &self.targets.outside {
+            let nodes: Vec<String> = self
+                .nodes
+                .iter()
+                .filter(|node| server.address().or(node.outside).is_none())
+                .map(|node| node.name.clone())
+                .collect();
+            if !nodes.is_empty() {
+                let finding = on_nodes(
+                    Kind::Outside.check(),
+                    nodes,
+                    &format!("the node itself cannot resolve {}", server.host),
+                );
+                report.findings.push(Found::new(
+                    Topic::LostOutside,
+                    finding.hint("check the name, and /etc/resolv.conf there"),
+                ));
+            } else if !packets.iter().any(|packet| packet.kind == Kind::Outside) {
+                report.unread.push(unread(
+                    format!("no pod has an address from which it can connect to {server}"),
+                    "",
+                ));
+            }
+        }
+        let mut senders = packets
+            .iter()
+            .filter(|packet| packet.kind == Kind::Dns && self.name_server(packet.from).is_none());
+        if let Some((pod, server)) =
+            senders.find_map(|packet| Some((&packet.from.1.pod, packet.from.1.resolver.servers.first()?)))
+        {
+            let text: String = format!(
+                "pod {pod} uses the name server {server}, outside of the cluster; the probe has asked the Service instead"
+            );
+            report.unread.push(Unread {
+                level: Level::Info,
+                ..unread(
+                    text,
+                    "if its kubelet has another clusterDNS by now, create the pod again",
+                )
+            });
+        }
     }
 
     /// The error says why the answer proves nothing.
@@ -182,10 +242,10 @@ impl<'a> Network<'a> {
     }
 }
 
-fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>) -> Cause<'a> {
+fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>, targets: &Targets) -> Cause<'a> {
     let node = packet.from.0;
     let allow: String = format!(
-        "in firewalls and security groups, allow all protocols between pods, and {} between nodes",
+        "a guess: a firewall or a security group; allow all protocols between pods, and {} between nodes",
         node.traffic
     );
     let (text, hint) = match (packet.kind, packet.to) {
@@ -202,7 +262,7 @@ fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>) -> Cause<'a> {
                 "its pods reach those of other nodes by ICMP, but not by {}",
                 if packet.kind == Kind::Tcp { "TCP" } else { "UDP" }
             ),
-            &*format!("{allow}; with a tunnel, check its checksum offload"),
+            &*format!("{allow}; else, with a tunnel, check its checksum offload"),
         ),
         (_, Some((other, _))) => {
             let losses = |name: &str| cut.iter().filter(|(from, to, _)| *from == name || *to == name).count();
@@ -214,16 +274,36 @@ fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>) -> Cause<'a> {
             let text = "packets of pods get lost between it and other nodes; routes and counted rules show no reason";
             return cause(worse, text.to_owned(), allow);
         }
+        (Kind::NodePort, None) => (
+            format!(
+                "it cannot connect to {}, the NodePort of the Service {}",
+                packet.address,
+                targets.node_port.as_ref().map_or("", |port| &port.service)
+            ),
+            "a guess: a firewall, or nodePortAddresses of kube-proxy; if it is closed on purpose, add --skip=C31",
+        ),
+        (Kind::NodeToOutside, None) => (
+            format!("the node itself cannot connect to {}", packet.address),
+            "check the server, and the routes and firewalls of the site",
+        ),
+        (Kind::Outside, None) => (
+            format!("its pods cannot connect to {}, but the node can", packet.address),
+            "a guess: no rule masquerades their addresses",
+        ),
+        (Kind::OutsideName, None) => (
+            format!("its pods cannot resolve {}, but the node can", packet.name),
+            "a guess: CoreDNS does not reach the name server to which it forwards",
+        ),
         (Kind::Dns, None) => (
             format!("DNS at {} does not answer its pods", packet.address.ip()),
-            "check the pods of DNS, and the checksum offload of the tunnel",
+            "a guess: the pods of DNS, or the checksum offload of a tunnel",
         ),
         (_, None) => (
             format!(
                 "its pods cannot connect to the Service kubernetes at {}",
                 packet.address
             ),
-            "check kube-proxy, and the firewall of the control plane",
+            "a guess: kube-proxy, or the firewall of the control plane",
         ),
     };
     cause(node, text, hint)

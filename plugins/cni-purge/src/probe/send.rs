@@ -18,10 +18,21 @@ use super::{
 /// How many of its lost packets a node repeats in a burst.
 const FOLLOWED: usize = 3;
 
+/// In seconds: the wait for an answer in the first try, and in the second one.
+pub const QUICK: u8 = 1;
+pub const PATIENT: u8 = 2;
+
 /// A packet, and its place in the list of all.
 type Numbered<'a> = (usize, &'a Packet<'a>);
 /// The exit code and the output for each number.
 type Results = BTreeMap<usize, (String, String)>;
+
+impl Packet<'_> {
+    /// The same in each try, while its pods stay.
+    pub fn key(&self) -> (String, String) {
+        (self.from.0.name.clone(), self.line(0))
+    }
+}
 
 impl Probe<'_> {
     /// Gives each node its lines.
@@ -40,10 +51,10 @@ impl Probe<'_> {
     }
 
     /// What the senders see.
-    pub(super) async fn answers(&self, packets: &[Numbered<'_>]) -> Vec<Answer> {
+    pub(super) async fn answers(&self, packets: &[Numbered<'_>], seconds: u8) -> Vec<Answer> {
         let results: Results = self
             .each(
-                &format!("send {KNOCKS}"),
+                &format!("send {KNOCKS} {seconds}"),
                 packets
                     .iter()
                     .map(|(number, packet)| (packet.from.0, packet.line(*number))),
@@ -58,10 +69,28 @@ impl Probe<'_> {
             .collect()
     }
 
-    /// In one round, each counter of a pod has only one sender.
-    pub(super) async fn send(&self, packets: &[Packet<'_>]) -> Vec<Answer> {
-        let mut answers: Vec<Answer> = vec![Answer::Lost; packets.len()];
-        let mut left: Vec<Numbered<'_>> = packets.iter().enumerate().collect();
+    /// In one round, each counter of a pod has only one sender. `worked` has the lines that need no second try.
+    pub(super) async fn send(
+        &self,
+        packets: &[Packet<'_>],
+        worked: &BTreeSet<(String, String)>,
+        seconds: u8,
+    ) -> Vec<Answer> {
+        let mut answers: Vec<Answer> = packets
+            .iter()
+            .map(|packet| {
+                if worked.contains(&packet.key()) {
+                    Answer::Works
+                } else {
+                    Answer::Lost
+                }
+            })
+            .collect();
+        let mut left: Vec<Numbered<'_>> = packets
+            .iter()
+            .enumerate()
+            .filter(|(number, _)| answers[*number] == Answer::Lost)
+            .collect();
         while !left.is_empty() {
             let (mut counters, mut receivers) = (BTreeSet::new(), Vec::<(&Node, String)>::new());
             let round: Vec<Numbered<'_>> = left
@@ -75,7 +104,7 @@ impl Probe<'_> {
                 })
                 .collect();
             let count = async || self.each("arrivals", receivers.iter().cloned()).await;
-            let (before, seen, after) = (count().await, self.answers(&round).await, count().await);
+            let (before, seen, after) = (count().await, self.answers(&round, seconds).await, count().await);
             for ((number, packet), answer) in round.into_iter().zip(seen) {
                 let counts = [&before, &after].map(|all| parse::arrivals(packet, &all.get(&number)?.1));
                 answers[number] = match (answer, counts) {
@@ -87,6 +116,15 @@ impl Probe<'_> {
                     (answer, _) => answer,
                 };
             }
+            // Where a ping gets lost, the report leaves out the others.
+            let lost = packets
+                .iter()
+                .zip(&answers)
+                .filter(|(packet, answer)| packet.kind == Kind::PodToPod && **answer == Answer::Lost);
+            let cut: BTreeSet<_> = lost
+                .map(|(packet, _)| (packet.from.1.address, packet.address))
+                .collect();
+            left.retain(|(_, packet)| !cut.contains(&(packet.from.1.address, packet.address)));
         }
         answers
     }
@@ -112,9 +150,25 @@ impl Probe<'_> {
             own.take(FOLLOWED).map(move |packet| (node, packet.line(0)))
         });
         let (before, began) = (read().await, Instant::now());
-        self.each(&format!("burst {BURST}"), lines).await;
+        self.each(&format!("burst {BURST} {QUICK}"), lines).await;
         let (took, after) = (began.elapsed(), read().await);
-        tokio::time::sleep(took).await;
+        // The pause shows whether other traffic raises the same counter.
+        let has_risen = |(before, after): (&Filters, &Filters)| {
+            after.drops.iter().any(|(rule, count)| {
+                before
+                    .drops
+                    .get(rule)
+                    .is_some_and(|old| count.saturating_sub(*old) >= BURST / 2)
+            })
+        };
+        if before
+            .iter()
+            .zip(&after)
+            .filter_map(|(before, after)| before.as_ref().zip(after.as_ref()))
+            .any(has_risen)
+        {
+            tokio::time::sleep(took).await;
+        }
         before
             .into_iter()
             .zip(after)

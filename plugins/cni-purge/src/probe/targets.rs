@@ -10,8 +10,8 @@ use futures::future::join_all;
 use k8s_openapi::api::core::v1 as core;
 use kube::{ResourceExt as _, api::ListParams};
 
-use super::facts::{Pod, Targets};
-use crate::{change::is_ready, gather::cluster::Reader};
+use super::facts::{NodePort, Pod, Targets};
+use crate::{change::is_ready, gather::cluster::Reader, survey::Service};
 
 const POLICIES: [&str; 7] = [
     "networking.k8s.io/v1/networkpolicies",
@@ -72,7 +72,36 @@ pub async fn read(reader: &Reader<'_>) -> Targets {
         dns,
         has_ready_dns: has_ready_dns.get(),
         guarded,
+        ..Targets::default()
     }
+}
+
+/// The first one with a few endpoints, which no policy guards.
+pub fn node_port(services: &[Service], guarded: &BTreeSet<String>) -> Option<NodePort> {
+    let mut open = services.iter().filter(|service| {
+        !service
+            .name
+            .split('/')
+            .next()
+            .is_some_and(|namespace| guarded.contains(namespace))
+    });
+    open.find_map(|service| {
+        let port = service
+            .ports
+            .iter()
+            .find(|port| port.protocol == "tcp" && port.node_port.is_some())?;
+        let address: IpAddr = service.addresses.iter().copied().find(IpAddr::is_ipv4)?;
+        let endpoints: Vec<SocketAddr> = service
+            .endpoints_of(port, address)
+            .filter(|one| one.is_ready)
+            .map(|one| one.address)
+            .collect();
+        (1..=20).contains(&endpoints.len()).then_some(NodePort {
+            service: service.name.clone(),
+            port: port.node_port?,
+            endpoints,
+        })
+    })
 }
 
 /// With its UID. Runtimes such as gVisor and Kata do not use the network of the kernel.
@@ -110,6 +139,7 @@ pub fn pod(pod: core::Pod, is_own: bool) -> Option<(String, Pod)> {
             port,
             is_ready,
             is_own,
+            uses_cluster_dns: spec.dns_policy.is_some_and(|policy| policy.starts_with("ClusterFirst")),
         },
     ))
 }

@@ -1,4 +1,4 @@
-use super::{causes::dropping, facts::Filters, parse, plan::peers};
+use super::{causes::dropping, facts::Filters, plan::peers};
 
 #[test]
 fn each_node_sends_to_three_others_at_most_and_receives_from_as_many() {
@@ -9,14 +9,6 @@ fn each_node_sends_to_three_others_at_most_and_receives_from_as_many() {
             "{count}"
         );
     }
-}
-
-#[test]
-fn an_ipvs_service_needs_a_real_server() {
-    let text = "Prot LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port Forward Weight ActiveConn InActConn\n\
-                UDP  0A60000A:0035 rr \nTCP  0A600001:01BB rr \n  -> 0A4D000B:192B      Masq    1      0          0";
-    let filters = parse::filters(format!("ipvs {} \n{text}\n", text.len()).as_bytes());
-    assert_eq!(format!("{:?}", filters.ipvs), "{10.96.0.1:443}");
 }
 
 #[test]

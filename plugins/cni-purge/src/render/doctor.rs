@@ -4,13 +4,17 @@ use serde::Serialize;
 use upkeep::{
     Exit, Result,
     output::{self, Format},
-    ui::{Styles, Ui},
+    ui::{Ui, escape},
 };
 
 use crate::{
     decide::{finding::Finding, unread::Unread},
-    probe::Sent,
+    probe::{Kind, Sent},
+    topic::{Found, Ranked},
 };
+
+/// The width of the level and the check.
+const INDENT: usize = 10;
 
 /// The results of `--probe` and `--fix`.
 #[derive(Default, Serialize)]
@@ -37,14 +41,14 @@ pub struct Repaired {
 pub fn show(
     ui: &Ui,
     format: Format,
-    findings: &[Finding],
+    ranked: &Ranked,
     unread: &[Unread],
     extras: &Extras<'_>,
     exit: Exit,
 ) -> Result<Exit> {
     if format.is_document() {
         let content = Document {
-            findings,
+            findings: &Vec::from_iter(ranked.causes.iter().chain(&ranked.effects).map(Found::whole)),
             unread,
             extras,
         };
@@ -52,20 +56,24 @@ pub fn show(
         ui.document(&output::document(format, &document)?);
         return Ok(exit);
     }
-    super::matrix::show(ui, format, extras.packets.as_deref().unwrap_or_default());
-    let styles = ui.out_styles();
-    match findings {
-        [] if exit == Exit::Done => ui.data("no problem found"),
-        [] => ui.data("no problem found in what could be read"),
-        findings => {
-            for (place, finding) in findings.iter().enumerate() {
-                ui.prose(&line(styles, finding, &findings[..place]));
-            }
-        }
+    let matrix: Option<String> = super::matrix::table(ui, format, extras.packets.as_deref().unwrap_or_default());
+    if ranked.causes.is_empty() {
+        matrix.iter().for_each(|table| ui.data(&format!("{table}\n")));
+        ui.data(if exit == Exit::Done {
+            "no problem found"
+        } else {
+            "no problem found in what could be read"
+        });
+    } else {
+        show_findings(ui, format, ranked);
+        matrix.iter().for_each(|table| ui.data(&format!("\n{table}")));
     }
     super::unread(ui, unread);
     if exit == Exit::Done {
-        ui.note(match extras.packets {
+        ui.note(match &extras.packets {
+            Some(all) if all.iter().any(|sent| sent.kind == Kind::Outside) => {
+                "not tested: NetworkPolicies, traffic from outside, and a new pod on each node"
+            }
             Some(_) => "not tested: NetworkPolicies, traffic to or from outside, and a new pod on each node",
             None => "not tested: traffic between pods, to Services and to DNS; --probe sends it",
         });
@@ -73,14 +81,48 @@ pub fn show(
     Ok(exit)
 }
 
-/// If an earlier finding has the same hint, only its check is named: one command solves both.
-fn line(styles: &Styles, finding: &Finding, earlier: &[Finding]) -> String {
-    let same = |other: &&Finding| other.hint.is_some() && other.hint == finding.hint;
-    let finding = match earlier.iter().find(same) {
-        Some(other) => &finding.clone().hint(format!("the same as for {}", other.id)),
-        None => finding,
-    };
-    styles.finding(finding, 10)
+/// Only `-o wide` gives each effect its own lines.
+fn show_findings(ui: &Ui, format: Format, Ranked { causes, effects }: &Ranked) {
+    let is_wide: bool = format == Format::Wide;
+    let shown: Vec<&Found> = causes.iter().chain(effects.iter().filter(|_| is_wide)).collect();
+    for (place, found) in shown.iter().enumerate() {
+        let text: String = ui
+            .out_styles()
+            .finding(&with_short_hint(found, &shown[..place]), INDENT);
+        let mut lines = text.lines();
+        ui.prose(lines.next().unwrap_or_default());
+        found
+            .details
+            .iter()
+            .for_each(|line| ui.prose(&format!("{:INDENT$}{}", "", escape(line))));
+        lines.for_each(|line| ui.prose(line));
+    }
+    let mut phrases: Vec<String> = Vec::new();
+    for phrase in effects
+        .iter()
+        .filter(|_| !is_wide)
+        .map(|effect| format!("{} ({})", effect.phrase(), effect.id))
+    {
+        if !phrases.contains(&phrase) {
+            phrases.push(phrase);
+        }
+    }
+    if !phrases.is_empty() {
+        ui.prose(&format!("effects:  {}; see -o wide", phrases.join(", ")));
+    }
+}
+
+/// If an earlier finding has the same hint, one command solves both.
+fn with_short_hint(found: &Found, earlier: &[&Found]) -> Finding {
+    let finding: Finding = found.finding.clone();
+    match earlier
+        .iter()
+        .find(|other| other.hint.is_some() && other.hint == found.hint)
+    {
+        Some(other) if other.id != found.id => finding.hint(format!("the same as for {}", other.id)),
+        Some(_) if earlier.last().is_some_and(|last| last.hint == found.hint) => finding.hint("as above"),
+        _ => finding,
+    }
 }
 
 #[derive(Serialize)]
@@ -103,14 +145,25 @@ mod tests {
         let finding = |id: &'static str, hint: &str| Finding::new(id, Level::Crit, "no pod starts").hint(hint);
         let findings = [
             finding("C05", "run x"),
+            finding("C05", "run x"),
             finding("C10", "run x"),
             finding("C15", "run y"),
         ];
         let (ui, captured) = Ui::captured();
-        show(&ui, Format::Table, &findings, &[], &Extras::default(), Exit::Failed).unwrap();
+        show(
+            &ui,
+            Format::Table,
+            &crate::topic::rank(&findings.map(|one| Found::new(crate::topic::Topic::Other, one))),
+            &[],
+            &Extras::default(),
+            Exit::Failed,
+        )
+        .unwrap();
         let wanted = "\
 CRIT C05  no pod starts
           hint: run x
+CRIT C05  no pod starts
+          hint: as above
 CRIT C10  no pod starts
           hint: the same as for C05
 CRIT C15  no pod starts

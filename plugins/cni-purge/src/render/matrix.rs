@@ -12,10 +12,10 @@ use crate::probe::{Kind, Sent};
 /// With more nodes, one column stands for all others.
 const COLUMNS: usize = 6;
 
-pub fn show(ui: &Ui, format: Format, packets: &[Sent]) {
+pub fn table(ui: &Ui, format: Format, packets: &[Sent]) -> Option<String> {
     let nodes: BTreeSet<&String> = packets.iter().map(|sent| &sent.from_node).collect();
     if nodes.is_empty() {
-        return;
+        return None;
     }
     let is_square = nodes.len() <= COLUMNS || format == Format::Wide;
     let numbers: Vec<String> = (1..=nodes.len()).map(|number| format!("TO {number}")).collect();
@@ -25,7 +25,13 @@ pub fn show(ui: &Ui, format: Format, packets: &[Sent]) {
     } else {
         vec!["OWN PODS", "OTHER NODES"]
     });
-    headers.extend(["SERVICE", "DNS"]);
+    let mut others: Vec<(&str, &[Kind])> = vec![
+        ("NODEPORT", &[Kind::NodePort]),
+        ("OUTSIDE", &[Kind::NodeToOutside, Kind::Outside, Kind::OutsideName]),
+    ];
+    others.retain(|(_, kinds)| packets.iter().any(|sent| kinds.contains(&sent.kind)));
+    others.splice(..0, [("SERVICE", &[Kind::Service][..]), ("DNS", &[Kind::Dns])]);
+    headers.extend(others.iter().map(|(header, _)| header));
     let row = |(at, from): (usize, &&String)| {
         let own: Vec<&Sent> = packets.iter().filter(|sent| sent.from_node == **from).collect();
         let cell = |is_meant: &dyn Fn(&Sent) -> bool| word(ui, own.iter().copied().filter(|sent| is_meant(sent)));
@@ -37,11 +43,10 @@ pub fn show(ui: &Ui, format: Format, packets: &[Sent]) {
                     .map(|is_own| cell(&|sent| sent.to_node.as_ref().is_some_and(|to| (to == *from) == is_own))),
             ),
         }
-        cells.extend([Kind::Service, Kind::Dns].map(|kind| cell(&|sent| sent.kind == kind)));
+        cells.extend(others.iter().map(|(_, kinds)| cell(&|sent| kinds.contains(&sent.kind))));
         cells
     };
-    ui.data(&ui.table(&headers, nodes.iter().enumerate().map(row).collect()));
-    ui.data("");
+    Some(ui.table(&headers, nodes.iter().enumerate().map(row).collect()))
 }
 
 /// The worst result.

@@ -35,6 +35,7 @@ impl Mover<'_> {
                 nodes: &nodes,
                 fresh: &[],
                 starts_pods: true,
+                beyond: Default::default(),
             }
             .paths(earlier),
         )

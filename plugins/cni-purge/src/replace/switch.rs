@@ -168,6 +168,7 @@ impl Mover<'_> {
             nodes,
             fresh: fresh.as_slice(),
             starts_pods: true,
+            beyond: Default::default(),
         };
         let mut problems: Vec<(String, String)> = Vec::new();
         for _ in 0..PROBES {

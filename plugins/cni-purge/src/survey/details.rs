@@ -1,0 +1,103 @@
+//! What is only worth reading after a finding: logs, and the files of the kubelet and the runtime.
+
+use std::{collections::BTreeMap, net::IpAddr};
+
+use futures::future::join_all;
+use upkeep::{
+    finding::Level,
+    health::{
+        Reading,
+        methods::{Setting, read},
+    },
+    ssh::Host,
+};
+
+use super::{Pod, Resolver, Survey};
+use crate::{access::Access, decide::unread::Unread};
+
+/// The file in which systemd-resolved names the real name servers.
+pub const RESOLVED: &str = "/run/systemd/resolve/resolv.conf";
+/// For how many nodes. More of them mostly share a cause.
+const MOST: usize = 8;
+
+#[derive(Debug, Default)]
+pub struct Details {
+    /// By the UID of a pod of the network.
+    pub errors: BTreeMap<String, Vec<String>>,
+    pub kubelet: Vec<Setting>,
+    /// The file that the kubelet gives to CoreDNS, and its name servers.
+    pub upstream: (String, Vec<IpAddr>),
+    /// Those in [`RESOLVED`].
+    pub resolved: Vec<IpAddr>,
+    /// How its runtime differs from that of a working node.
+    pub runtime: Vec<String>,
+}
+
+impl Details {
+    /// The first of these keys that the kubelet has.
+    pub fn setting(&self, keys: &[&str]) -> Option<&Setting> {
+        keys.iter()
+            .find_map(|key| self.kubelet.iter().rfind(|setting| setting.key == *key))
+    }
+
+    fn of(own: &Reading, peer: Option<&Reading>, pods: &[&Pod]) -> Self {
+        let servers = |file: &str| Resolver::parse(own.file(file).unwrap_or_default()).servers;
+        let errors = pods.iter().map(|Pod { id, container, .. }| {
+            (
+                id.uid.clone(),
+                own.container_errors(&id.uid, &container.name, !container.has_exited),
+            )
+        });
+        let mut details = Self {
+            errors: errors.collect(),
+            kubelet: own.kubelet_settings(),
+            resolved: servers(RESOLVED),
+            runtime: peer
+                .iter()
+                .flat_map(|peer| own.runtime_differences(peer))
+                .map(|one| one.text())
+                .collect(),
+            ..Self::default()
+        };
+        let file: &str = details
+            .setting(&["--resolv-conf", "resolvConf"])
+            .map_or("/etc/resolv.conf", |setting| &setting.value);
+        details.upstream = (file.to_owned(), servers(file));
+        details
+    }
+}
+
+impl Survey {
+    /// `peer` is a working node.
+    pub async fn read_details(&mut self, access: &Access, nodes: impl IntoIterator<Item = String>, peer: Option<&str>) {
+        let peer: Option<Host> = peer.and_then(|peer| access.host(peer));
+        let is_wanted =
+            |node: &String| self.hosts.contains_key(node) && (peer.is_some() || !self.details.contains_key(node));
+        let hosts = nodes
+            .into_iter()
+            .filter(is_wanted)
+            .filter_map(|node| access.host(&node));
+        let each = hosts.take(MOST).map(async |host| {
+            let pods: Vec<&Pod> = self
+                .pods
+                .iter()
+                .filter(|pod| pod.component.is_some() && pod.node == host.node())
+                .collect();
+            let details = read(&host, peer.as_slice(), |own, others| {
+                Details::of(own, others.first(), &pods)
+            })
+            .await;
+            details.map(|details| (host.node().to_owned(), details))
+        });
+        for result in join_all(each).await {
+            match result {
+                Ok((node, details)) => drop(self.details.insert(node, details)),
+                Err(error) => self.unread.push(Unread {
+                    level: Level::Info,
+                    evidence: format!("logs and settings: {error}"),
+                    hint: String::new(),
+                }),
+            }
+        }
+    }
+}

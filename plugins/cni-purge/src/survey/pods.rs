@@ -1,0 +1,176 @@
+//! All pods, and which of them make up the pod network.
+
+use std::net::IpAddr;
+
+use k8s_openapi::api::core::v1 as core;
+use kube::{ResourceExt as _, api::ListParams};
+
+use crate::{change::is_ready, facts::Cluster, gather::cluster::Reader, remedy::PodName};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Component {
+    Flannel,
+    Calico,
+    /// The agent of another CNI.
+    Agent,
+    Proxy,
+    Dns,
+    DnsCache,
+    Typha,
+}
+
+#[derive(Debug)]
+pub struct Pod {
+    pub id: PodName,
+    /// Empty while it has none.
+    pub node: String,
+    pub component: Option<Component>,
+    /// `deployment/coredns`.
+    pub workload: Option<String>,
+    /// The IPv4 address that a CNI has given to it.
+    pub assigned: Option<IpAddr>,
+    /// The same, if it runs, and uses the network of the kernel.
+    pub address: Option<IpAddr>,
+    pub is_ready: bool,
+    pub uses_cluster_dns: bool,
+    /// Whether a controller creates it again, and it has no emptyDir.
+    pub is_replaceable: bool,
+    /// The first one that is not ready, else the first one.
+    pub container: Container,
+}
+
+#[derive(Debug, Default)]
+pub struct Container {
+    pub name: String,
+    pub has_exited: bool,
+    /// Why the scheduler or the runtime does not start it.
+    pub obstacle: Option<String>,
+}
+
+impl Component {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Flannel => "Flannel",
+            Self::Calico => "Calico",
+            Self::Agent => "the CNI",
+            Self::Proxy => "kube-proxy",
+            Self::Dns => "kube-dns",
+            Self::DnsCache => "node-local-dns",
+            Self::Typha => "calico-typha",
+        }
+    }
+
+    pub fn is_agent(self) -> bool {
+        matches!(self, Self::Flannel | Self::Calico | Self::Agent)
+    }
+}
+
+pub(super) async fn read(reader: &Reader<'_>, cluster: &Cluster) -> Vec<Pod> {
+    let params = ListParams::default().fields("status.phase!=Failed,status.phase!=Succeeded");
+    reader
+        .list("pods", "/api/v1/pods", params, |found: core::Pod| pod(&found, cluster))
+        .await
+}
+
+fn pod(pod: &core::Pod, cluster: &Cluster) -> Option<Pod> {
+    let (spec, status) = pod
+        .spec
+        .as_ref()
+        .zip(pod.status.as_ref())
+        .filter(|_| pod.metadata.deletion_timestamp.is_none())?;
+    let has_network: bool = spec.runtime_class_name.is_none() && status.phase.as_deref() == Some("Running");
+    let mut addresses = status
+        .pod_ips
+        .iter()
+        .flatten()
+        .filter_map(|address| address.ip.parse().ok());
+    let assigned: Option<IpAddr> = addresses
+        .find(IpAddr::is_ipv4)
+        .filter(|_| spec.host_network != Some(true));
+    let workload: Option<String> = workload(pod);
+    Some(Pod {
+        id: PodName {
+            namespace: pod.namespace()?,
+            name: pod.name_any(),
+            uid: pod.uid()?,
+        },
+        node: spec.node_name.clone().unwrap_or_default(),
+        component: component(pod, cluster),
+        assigned,
+        address: assigned.filter(|_| has_network),
+        is_ready: is_ready(pod),
+        uses_cluster_dns: spec
+            .dns_policy
+            .as_ref()
+            .is_some_and(|policy| policy.starts_with("ClusterFirst")),
+        is_replaceable: workload.is_some() && spec.volumes.iter().flatten().all(|volume| volume.empty_dir.is_none()),
+        workload,
+        container: container(status),
+    })
+}
+
+fn workload(pod: &core::Pod) -> Option<String> {
+    let owner = pod
+        .owner_references()
+        .iter()
+        .find(|owner| owner.controller == Some(true) && owner.kind != "Node")?;
+    let hash: Option<&String> = pod.labels().get("pod-template-hash");
+    Some(
+        match hash.and_then(|hash| owner.name.strip_suffix(&format!("-{hash}"))) {
+            Some(name) => format!("deployment/{name}"),
+            None => format!("{}/{}", owner.kind.to_ascii_lowercase(), owner.name),
+        },
+    )
+}
+
+/// Tenants can use the same labels and names, but neither these namespaces nor the network of a node.
+fn component(pod: &core::Pod, cluster: &Cluster) -> Option<Component> {
+    let namespace: String = pod.namespace()?;
+    let app: Option<&String> = pod
+        .labels()
+        .get("k8s-app")
+        .filter(|_| ["kube-system", "calico-system"].contains(&namespace.as_str()));
+    let mut services = [Component::Proxy, Component::Dns, Component::DnsCache, Component::Typha].into_iter();
+    services
+        .find(|one| app.is_some_and(|app| app == one.name()))
+        .or_else(|| {
+            pod.spec.as_ref()?.host_network?.then_some(())?;
+            let owner = pod.owner_references().first()?;
+            let agent = cluster
+                .agents
+                .iter()
+                .find(|agent| agent.namespace == namespace && agent.name == owner.name)?;
+            match agent.name.as_str() {
+                "calico-node" => Some(Component::Calico),
+                name if name.starts_with("kube-flannel") => Some(Component::Flannel),
+                name => (agent.config_folder.is_some() || name == "weave-net").then_some(Component::Agent),
+            }
+        })
+}
+
+fn container(status: &core::PodStatus) -> Container {
+    let main = status.container_statuses.iter().flatten();
+    let mut all = status.init_container_statuses.iter().flatten().chain(main.clone());
+    let Some(found) = all.find(|one| !one.ready).or(main.clone().next()) else {
+        return Container {
+            obstacle: status.conditions.iter().flatten().find_map(|one| one.message.clone()),
+            ..Container::default()
+        };
+    };
+    let (state, last) = (
+        found.state.clone().unwrap_or_default(),
+        found.last_state.clone().unwrap_or_default(),
+    );
+    let waiting = state
+        .waiting
+        .filter(|waiting| waiting.reason.as_deref() != Some("CrashLoopBackOff"));
+    let ended = state.terminated.or(last.terminated).filter(|_| state.running.is_none());
+    let has_exited: bool = ended.is_some();
+    let end: Option<String> =
+        ended.and_then(|ended| ended.message.or(ended.reason.filter(|reason| reason == "OOMKilled")));
+    Container {
+        name: found.name.clone(),
+        has_exited,
+        obstacle: waiting.and_then(|waiting| waiting.message).or(end),
+    }
+}

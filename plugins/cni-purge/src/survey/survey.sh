@@ -1,0 +1,76 @@
+# Prints what doctor compares with the objects of the cluster. It changes nothing, and decides nothing.
+# Each line of the input has two addresses: one of this node, and one of another node that it pings from there.
+
+# show KIND PROGRAM...: there is no section if the program fails.
+show() {
+	kind=$1 && shift
+	text=$(timeout 5 "$@" </dev/null) && section "$kind" '' "$text"
+}
+
+kernel() (
+	cd /proc/sys || exit
+	section kernel '' "$(for name in forwarding rp_filter proxy_arp arp_ignore arp_filter; do set -- "$@" net/ipv4/conf/*/$name; done
+		grep -H '' "$@" net/ipv4/ip_forward net/ipv4/icmp_echo_ignore_all net/ipv4/ip_default_ttl net/bridge/bridge-nf-call-iptables)"
+	for file in /etc/sysctl.d/*.conf /run/sysctl.d/*.conf /usr/local/lib/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf /lib/sysctl.d/*.conf \
+		/etc/sysctl.conf; do
+		# Distributions link a file to the last one.
+		if [ -L "$file" ] && [ "$file" -ef /etc/sysctl.conf ] && [ ! -L /etc/sysctl.conf ]; then continue; fi
+		[ ! -e "$file" ] || section sysctl "$file" "$(cat "$file")"
+	done
+)
+
+tunnels() {
+	section macs '' "$(cd /sys/class/net && grep -H '' flannel.*/address vxlan.calico/address)"
+	show neighbours ip -4 neigh show nud permanent
+	text=$(timeout 5 bridge fdb) && section fdb '' "$(printf '%s\n' "$text" | grep ' dst ')"
+	[ ! -f /run/flannel/subnet.env ] || show subnet cat /run/flannel/subnet.env
+}
+
+services() {
+	[ ! -e /proc/net/ip_vs ] || show ipvs cat /proc/net/ip_vs
+	for family in ip ip6; do show nft nft list table $family kube-proxy; done
+	text=$(timeout 5 ss -tnp) && section connections '' "$(printf '%s\n' "$text" | grep -E '^ESTAB.*(:179 |"kube-proxy")')"
+}
+
+# A pod can write its resolv.conf, and call any process pause.
+pods() {
+	# shellcheck disable=SC2046 # These paths have no spaces.
+	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' /dev/null $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) |
+		while IFS=/: read -r _ _ pid _ pod; do
+			[ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || section pod "${pod#pod}" \
+				"$(timeout 1 grep -hE -D skip -m 50 -o '^ *(lo|eth0):|^(nameserver|search) .{1,250}' "/proc/$pid/net/dev" "/proc/$pid/root/etc/resolv.conf")"
+		done
+}
+
+settings() {
+	find_socket
+	section dnsflag '' "$(kubelet_flag cluster-dns)"
+	section dns '' "$(sed -n '/^clusterDNS:/,/^[a-z]/p' "$(kubelet_flag config /dev/null)" "$(kubelet_flag config-dir /dev/null)"/*.conf)"
+	# This unit runs the CNI plugins, which inherit its variables.
+	case $socket in *dockershim*) unit=kubelet ;; *cri-dockerd*) unit=cri-docker ;; *crio*) unit=crio ;; *) unit=containerd ;; esac
+	pid=$(systemctl show -p MainPID $unit)
+	section proxy $unit "$(tr '\0' '\n' <"/proc/${pid#*=}/environ" | sed -nE 's/=.*@/=/; /^(https|no)_proxy=/Ip')"
+}
+
+firewalls() {
+	! systemctl -q is-active firewalld || { show zone firewall-cmd --get-default-zone && show zones firewall-cmd --list-all-zones; }
+	! grep -q '^ENABLED=yes' /etc/ufw/ufw.conf || show ufw ufw status verbose
+}
+
+pings() {
+	while read -r from to; do
+		{ ping -q -c 1 -i 0.3 -w 1 -I "$from" "$to" >/dev/null; echo "$from $to $?"; } &
+	done
+	wait
+}
+
+{
+	section pings '' "$(pings)"
+	kernel
+	tunnels
+	services
+	pods
+	settings
+	firewalls
+	true
+} 2>/dev/null

@@ -1,0 +1,251 @@
+//! What a finding is about, and which findings explain it. Pure.
+
+mod effects;
+
+use std::{cmp::Reverse, ops::Deref};
+
+use upkeep::{
+    finding::{Finding, Level},
+    ui::list,
+};
+
+use self::effects::Effect;
+
+/// A cause comes before each of its effects.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Topic {
+    NodeDown,
+    AgentSetting,
+    /// The address of a node that its CNI has chosen.
+    Address,
+    Forwarding,
+    /// A port or a file that the agent needs is taken.
+    Conflict,
+    Backends,
+    Firewall,
+    HttpProxy,
+    /// CNI configurations, plugins, their credentials and their free addresses.
+    Plugin,
+    Overlap,
+    ProxySetting,
+    DnsSetting,
+    /// The name server that pods get.
+    Resolver,
+    BridgeFilter,
+    Mtu,
+    /// A rule whose counter follows the probe.
+    Filter,
+    ProxyDown,
+    ServiceRules,
+    Bgp,
+    Agent,
+    /// What an agent writes when it starts.
+    AgentFiles,
+    Routes,
+    StrayPods,
+    /// What a lost packet shows about one pod, interface or Service.
+    Path,
+    NodeNetwork,
+    Sandboxes,
+    LostPackets,
+    LostService,
+    SystemPod,
+    LostDns,
+    LostOutside,
+    /// It explains nothing, and nothing explains it.
+    Other,
+}
+
+impl Topic {
+    /// For the checks of the library.
+    fn of(finding: &Finding) -> Self {
+        match (finding.id, finding.level) {
+            (_, Level::Info) => Self::Other,
+            ("C03", _) => Self::Backends,
+            ("C04", _) => Self::Address,
+            ("C06", Level::Crit) => Self::Overlap,
+            ("C08" | "C10" | "C13", Level::Crit) => Self::AgentFiles,
+            ("C01" | "C02" | "C05" | "C07" | "C09" | "C11" | "C12" | "C24" | "C26", Level::Crit) => Self::Plugin,
+            ("C14", _) => Self::Mtu,
+            ("C15", _) => Self::ServiceRules,
+            ("C16", _) => Self::Forwarding,
+            ("C17" | "C22" | "C25", _) => Self::Conflict,
+            ("C21", _) => Self::Firewall,
+            ("C29", _) => Self::Agent,
+            _ => Self::Other,
+        }
+    }
+
+    /// Whether it says what fails, but not why.
+    pub fn is_symptom(self) -> bool {
+        matches!(self, Self::ProxyDown | Self::Bgp | Self::Agent) || (Self::NodeNetwork..Self::Other).contains(&self)
+    }
+}
+
+/// A finding, and its place among the others.
+#[derive(Debug, Clone)]
+pub struct Found {
+    pub finding: Finding,
+    pub topic: Topic,
+    /// Errors and guesses. The screen gives each a line.
+    pub details: Vec<String>,
+}
+
+impl Deref for Found {
+    type Target = Finding;
+
+    fn deref(&self) -> &Finding {
+        &self.finding
+    }
+}
+
+impl From<Finding> for Found {
+    fn from(finding: Finding) -> Self {
+        Self::new(Topic::of(&finding), finding)
+    }
+}
+
+impl Found {
+    pub fn new(topic: Topic, finding: Finding) -> Self {
+        Self {
+            finding,
+            topic,
+            details: Vec::new(),
+        }
+    }
+
+    /// Empty unless they explain it on each of its nodes.
+    pub fn causes<'a>(&self, all: &'a [Self]) -> Vec<&'a Self> {
+        let Some(Effect { local, remote, .. }) = self.topic.effect() else {
+            return Vec::new();
+        };
+        let reaches = |cause: &Self, node: &String| {
+            remote.contains(&cause.topic) || cause.nodes.is_empty() || cause.nodes.contains(node)
+        };
+        let fitting = all
+            .iter()
+            .filter(|cause| local.contains(&cause.topic) || remote.contains(&cause.topic));
+        let causes: Vec<&Self> = fitting
+            .filter(|cause| self.nodes.is_empty() || self.nodes.iter().any(|node| reaches(cause, node)))
+            .collect();
+        let is_explained: bool = self
+            .nodes
+            .iter()
+            .all(|node| causes.iter().any(|cause| reaches(cause, node)));
+        if is_explained { causes } else { Vec::new() }
+    }
+
+    pub fn is_unexplained(&self, all: &[Self]) -> bool {
+        self.topic.is_symptom() && self.causes(all).is_empty()
+    }
+
+    /// For the line of effects.
+    pub fn phrase(&self) -> &'static str {
+        self.topic.effect().map_or("", |effect| effect.phrase)
+    }
+
+    /// With its details, for a document.
+    pub fn whole(&self) -> Finding {
+        let evidence: String = self
+            .details
+            .iter()
+            .fold(self.evidence.clone(), |text, line| format!("{text}; {line}"));
+        Finding {
+            evidence,
+            ..self.finding.clone()
+        }
+    }
+}
+
+/// The findings in the order of the screen.
+pub struct Ranked {
+    pub causes: Vec<Found>,
+    pub effects: Vec<Found>,
+}
+
+pub fn rank(all: &[Found]) -> Ranked {
+    let (mut causes, mut effects): (Vec<Found>, Vec<Found>) =
+        all.iter().cloned().partition(|found| found.causes(all).is_empty());
+    let explaining: Vec<Topic> = effects
+        .iter()
+        .flat_map(|effect| effect.causes(all))
+        .map(|cause| cause.topic)
+        .collect();
+    causes.sort_by_key(|found| {
+        let level: Level = if explaining.contains(&found.topic) {
+            Level::Crit
+        } else {
+            found.level
+        };
+        (Reverse(level), found.topic.is_symptom(), found.topic)
+    });
+    effects.sort_by_key(|found| found.topic);
+    for effect in &mut effects {
+        let cause: &str = effect
+            .causes(all)
+            .into_iter()
+            .min_by_key(|cause| cause.topic)
+            .map_or("", |cause| cause.id);
+        effect.finding.hint = Some(format!(
+            "for the cause, see {cause}; {}",
+            effect.hint.as_deref().unwrap_or_default()
+        ));
+    }
+    Ranked { causes, effects }
+}
+
+/// A finding of the level CRIT, which begins with its nodes.
+pub fn on_nodes(id: &'static str, nodes: Vec<String>, text: &str) -> Finding {
+    let evidence: String = match nodes.as_slice() {
+        [] => text.to_owned(),
+        [node] => format!("node {node}: {text}"),
+        _ => format!("nodes {}: {text}", list(&nodes, 5)),
+    };
+    Finding {
+        nodes,
+        ..Finding::new(id, Level::Crit, evidence)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn on(topic: Topic, nodes: &str) -> Found {
+        Found::new(
+            topic,
+            on_nodes("C00", nodes.split(' ').map(str::to_owned).collect(), ""),
+        )
+    }
+
+    #[test]
+    fn a_cause_has_to_fit_and_to_reach_each_node() {
+        for (cause, nodes, effect, is_explained) in [
+            (Topic::Plugin, "a b", Topic::Sandboxes, true),
+            (Topic::Plugin, "a", Topic::Sandboxes, false),
+            (Topic::Other, "a b", Topic::Sandboxes, false),
+            (Topic::Routes, "c", Topic::LostDns, true),
+            (Topic::BridgeFilter, "a b", Topic::LostPackets, false),
+        ] {
+            let ranked: Ranked = rank(&[on(effect, "a b"), on(cause, nodes)]);
+            assert_eq!(
+                (ranked.causes[0].topic, ranked.effects.len()),
+                (cause, usize::from(is_explained))
+            );
+        }
+    }
+
+    /// So one finding always remains as the cause.
+    #[test]
+    fn each_cause_comes_before_its_effect() {
+        let mut open: Vec<Topic> = vec![Topic::LostOutside];
+        while let Some(topic) = open.pop() {
+            let causes: Vec<Topic> = topic
+                .effect()
+                .map(|effect| [effect.local, effect.remote].concat())
+                .unwrap_or_default();
+            assert!(causes.iter().all(|cause| *cause < topic), "{topic:?}");
+            open.extend(causes);
+        }
+    }
+}
