@@ -47,6 +47,7 @@ pub const CATALOGUE: &str = r"
   plugins: [flannel]
   networks: [cbr0]
   configs: ['10-flannel\.conflist']
+  needs: [/run/flannel/subnet.env]
   files: [/run/flannel]
   links:
     - {name: 'flannel\.[0-9]+', kind: vxlan}
