@@ -134,7 +134,9 @@ impl Doctor<'_> {
         let mut gaps: Vec<Unread> = unread(&access.machines, &access.cluster);
         gaps.append(&mut survey.unread);
         let scene: Scene<'_> = scene(access, &survey);
-        gaps.extend(compare::unread_rules(&scene).filter(|_| self.is_wanted("C40")));
+        if ["C36", "C38", "C40"].into_iter().any(|id| self.is_wanted(id)) {
+            gaps.extend(compare::skipped(&scene));
+        }
         // A note on what can be intended is wrong where a comparison has found a fault.
         let is_overruled = |found: &Found| {
             found.level == Level::Info

@@ -111,7 +111,9 @@ fn next_step(scene: &Scene<'_>, pool: &Value) -> Option<String> {
         .filter(|pod| pod.assigned.is_some_and(|address| cidr.contains(&address)))
         .collect();
     if pool["spec"]["disabled"] == true {
-        return Some(match pods.is_empty() && !scene.survey.pods.is_empty() {
+        // The list is empty if it is unread.
+        scene.survey.pods.first()?;
+        return Some(match pods.is_empty() {
             true => format!("step 3 of 3, as no pod uses the pool: '{}'", on_pool("kubectl delete")),
             false => format!("step 2 of 3, until no pod uses the pool; {}", recreate(&pods)),
         });

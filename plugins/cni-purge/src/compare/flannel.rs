@@ -187,6 +187,12 @@ fn leftover(node: &Node<'_>, agent: &Pod, route: &Route, lease: &Lease<'_>) -> O
         lease.backend,
         unencrypted(lease.backend)
     );
+    // Without the new tunnel, the old route is the only way. The missing tunnel has its own finding.
+    lease
+        .tunnel
+        .as_ref()
+        .is_none_or(|name| node.link(name).is_some_and(|link| link.is_up))
+        .then_some(())?;
     let line: String = match device.starts_with("flannel") {
         true => command("ip link del", [device]),
         false => command("ip route del", shown(route).split(' ')),

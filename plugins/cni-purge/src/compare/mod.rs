@@ -24,9 +24,11 @@ mod symptoms;
 mod tests;
 mod traits;
 
+use upkeep::{finding::Level, ui::list};
+
 use self::scene::Node;
-pub use self::{scene::Scene, services::unread_rules};
-use crate::{diagnosis::Problem, topic::Found};
+pub use self::scene::Scene;
+use crate::{decide::unread::Unread, diagnosis::Problem, survey::Component, topic::Found};
 
 const OF_CLUSTER: &[fn(&Scene<'_>) -> Vec<Problem>] = &[
     symptoms::nodes,
@@ -77,4 +79,34 @@ pub fn problems(scene: &Scene<'_>) -> Vec<Problem> {
 pub fn amend(scene: &Scene<'_>, found: &mut Found) {
     failing::add_errors(scene, found);
     cidrs::add_new_pool(scene, found);
+}
+
+/// The comparisons that a node needs, and whose tool has failed there.
+pub fn skipped(scene: &Scene<'_>) -> Vec<Unread> {
+    let runs = |node: &Node<'_>, component: Component| scene.pod(node.name, component).is_some();
+    let gap = |what: &str, is_skipped: &dyn Fn(&Node<'_>) -> bool| {
+        let names: Vec<&str> = scene
+            .nodes
+            .iter()
+            .filter(|node| is_skipped(node))
+            .map(|node| node.name)
+            .collect();
+        (!names.is_empty()).then(|| Unread {
+            level: Level::Info,
+            evidence: format!("{}: {what}", list(names, 5)),
+            hint: String::new(),
+        })
+    };
+    let all = [
+        gap("the rules of kube-proxy; the tools there show none", &|node| {
+            services::are_rules_unread(scene, node)
+        }),
+        gap("the connections of kube-proxy and BGP; ss fails", &|node| {
+            node.host.connections.is_none() && (runs(node, Component::Proxy) || runs(node, Component::Calico))
+        }),
+        gap("the neighbours of its tunnel; ip or bridge fails", &|node| {
+            !node.host.macs.is_empty() && (node.host.neighbours.is_none() || node.host.fdb.is_none())
+        }),
+    ];
+    all.into_iter().flatten().collect()
 }

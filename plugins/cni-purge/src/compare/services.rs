@@ -5,14 +5,11 @@ use std::{
     net::{IpAddr, SocketAddr},
 };
 
-use upkeep::{finding::Level, ui::list};
-
 use super::{
     Node, Scene,
     failing::{closer_look, last_errors},
 };
 use crate::{
-    decide::unread::Unread,
     diagnosis::Problem,
     facts::{Backend, Family, Table},
     survey::{
@@ -169,15 +166,6 @@ pub fn rules(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
     Some(each.collect())
 }
 
-pub fn unread_rules(scene: &Scene<'_>) -> Option<Unread> {
-    let nodes = scene
-        .nodes
-        .iter()
-        .filter(|node| proxy(scene, node).is_some() && by_mode(scene, node).is_empty());
-    let names: Vec<&str> = nodes.map(|node| node.name).collect();
-    (!names.is_empty()).then(|| Unread {
-        level: Level::Info,
-        evidence: format!("{}: the rules of kube-proxy; the tools there show none", list(names, 5)),
-        hint: String::new(),
-    })
+pub fn are_rules_unread(scene: &Scene<'_>, node: &Node<'_>) -> bool {
+    proxy(scene, node).is_some() && by_mode(scene, node).is_empty()
 }
