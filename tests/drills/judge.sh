@@ -8,6 +8,8 @@
 #
 # `starts` is a quick form of the checks up to `pods`. It leaves the pods that do not start, as a user would see them.
 #
+# `network` runs the checks of traffic at once, between pods that stay, and prints those that fail. `new-network` uses new pods.
+#
 # Three names record what the checks compare with: `remember` once for a cluster, `begin` before each drill, and `mark` just
 # before a fault. The records are in $BED/judge, which no host can change.
 set -uo pipefail
@@ -85,6 +87,26 @@ hold() { # check, the latest second
 if [ "$checks" = starts ]; then
 	for check in etcd api pods nodes; do hold $check "$seconds"; done
 	kubectl delete daemonset,service -l judge >/dev/null
+	exit
+fi
+
+# Prints the checks that fail.
+network_faults() {
+	local check
+	for check; do
+		{ "$check" >>"$BED/judge.log" 2>&1 || echo "$check"; } &
+	done
+	wait
+}
+
+if [[ $checks == *network ]]; then
+	wanted=(traffic outside nodes workloads)
+	[ "$checks" = new-network ] || run=judge-stays wanted=(traffic running nodeports outside apiservice)
+	until faults=pods && pods >"$BED/judge.log" 2>&1 && faults=$(network_faults "${wanted[@]}") && [ -z "$faults" ]; do
+		[ $SECONDS -lt "$seconds" ] || { echo "$faults" && grep -v ^command "$BED/judge.log" >&2; exit 1; }
+		sleep 0.5
+	done
+	[ "$checks" = network ] || kubectl delete daemonset,service -l 'judge,judge!=judge-stays' >/dev/null
 	exit
 fi
 

@@ -107,6 +107,7 @@ pub static DRILLS: &[Drill] = &[
     drill("stale-copy", "three", etcd::restore::stale_copy),
     drill("random", "three", etcd::random::two_faults),
     drill("mutate", "single", mutate::seeds),
+    drill("mutate-network", "single", mutate::network::seeds),
     drill("second-interface", "single", network::breakdowns::second_interface),
     drill("nftables-proxy", "new-single", network::services::nftables_proxy),
     drill("two-cnis", ALL, network::removal::one_of_two),

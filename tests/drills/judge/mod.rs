@@ -67,6 +67,25 @@ impl Site {
         self.ask(seconds, "starts", "").code == Some(0)
     }
 
+    /// The checks of the network that still fail after so many seconds. A new pod or Service makes agents write their rules again,
+    /// so those come only after all works between pods that stay.
+    pub fn network_faults(&self, seconds: u32) -> Vec<String> {
+        let mut answers = [(seconds, "network"), (seconds.max(15), "new-network")]
+            .into_iter()
+            .map(|(limit, mode)| self.ask(limit, mode, ""));
+        answers.find(|ran| ran.code != Some(0)).map_or_else(Vec::new, |ran| {
+            eprintln!("\nbroken: {}", ran.stderr);
+            ran.stdout.lines().map(str::to_owned).collect()
+        })
+    }
+
+    /// Whether the objects, and what belongs to other programs on the hosts, are as they were.
+    pub fn is_intact(&self) -> bool {
+        let ran: Ran = self.ask(0, "objects foreign", "");
+        eprint!("{}", ran.stdout);
+        ran.code == Some(0)
+    }
+
     /// Ends the drill unless the cluster works. `without` has what the operation was meant to take away.
     pub fn judge(&self, without: &str) {
         let ran = self.ask(150, "all", without);

@@ -1,5 +1,6 @@
 //! Chooses a damage from the services, files and ports of a node.
 
+use super::dice::{Dice, UNSET};
 use crate::{
     nodes::repair::{FILL_DISK, FREE_DISK},
     site::Site,
@@ -23,25 +24,6 @@ const IRREVERSIBLE: [&str; 7] = [
     "issuer",
     "KillMode",
 ];
-
-/// The ends of lines that choose the default.
-const UNSET: [&str; 6] = ["=", ": 0s", ": 0", ": \"0\"", ": {}", ": null"];
-
-/// SplitMix64.
-pub struct Dice(pub u64);
-
-impl Dice {
-    fn below(&mut self, limit: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed: u64 = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed: u64 = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((mixed ^ (mixed >> 31)) % limit as u64) as usize
-    }
-
-    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
-        all[self.below(all.len())]
-    }
-}
 
 pub struct Damage {
     /// Commands for root.
@@ -154,14 +136,7 @@ impl Damage {
                 continue;
             }
             let (line, number) = dice.pick(&lines);
-            let (at, old) = dice.pick(&Vec::from_iter(
-                line.char_indices().filter(|(_, c)| c.is_ascii_alphanumeric()),
-            ));
-            let new: &str = match old {
-                '7' => "3",
-                '0'..='9' => "7",
-                _ => "",
-            };
+            let (at, new) = dice.slip(line, 0);
             let changed: String = format!("{}{new}{}", &line[..at], &line[at + 1..]);
             eprintln!("\n{file}:{number}: {changed}");
             let mut damage = Self::of_file(

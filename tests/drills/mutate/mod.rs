@@ -1,13 +1,16 @@
 //! Breaks one thing that a live node has, and scores the first finding. It shares no list with the plugins.
 
 mod damage;
+mod dice;
+pub mod network;
+mod network_damage;
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 use testsupport::Ran;
 
-use self::damage::{Damage, Dice};
+use self::{damage::Damage, dice::Dice};
 use crate::site::Site;
 
 /// A pod keeps the address that it has got from the bridge of Docker.
@@ -29,13 +32,22 @@ enum Score {
     Unexplained,
     Wrong,
     AllClear,
+    /// After the repair, something fails that had worked.
+    Harmed,
 }
 
 /// `SEED` has one or more numbers.
+fn chosen_seeds() -> Vec<u64> {
+    let words: String = std::env::var("SEED").unwrap_or("1".to_owned());
+    words
+        .split_whitespace()
+        .map(|word| word.parse().expect("SEED has numbers"))
+        .collect()
+}
+
 pub fn seeds(site: &Site) {
     let mut scores: BTreeMap<Score, Vec<u64>> = BTreeMap::new();
-    for seed in std::env::var("SEED").unwrap_or("1".to_owned()).split_whitespace() {
-        let seed: u64 = seed.parse().expect("SEED has numbers");
+    for seed in chosen_seeds() {
         let mut dice = Dice(seed);
         let node: &str = dice.pick(&["cp1", "w1", "w2"]);
         let damage: Damage = Damage::choose(site, node, &mut dice);

@@ -14,7 +14,7 @@ use testsupport::Ran;
 use crate::site::Site;
 
 impl Site {
-    fn purge(&self, args: &str) -> Ran {
+    pub fn purge(&self, args: &str) -> Ran {
         self.run(&format!("cni-purge {args} --sudo"))
     }
 
