@@ -67,7 +67,8 @@ read_holder() {
 read_machine() {
 	section clock '' "$(date +%s)"
 	section user '' "$(id -u)"
-	section machine '' "$(cat /etc/machine-id || cat /var/lib/dbus/machine-id)"
+	read -r text </etc/machine-id || text=$(cat /etc/machine-id || cat /var/lib/dbus/machine-id)
+	section machine '' "$text"
 	for fact in boot:random/boot_id hostname:hostname kernel:osrelease; do
 		read -r text <"/proc/sys/kernel/${fact#*:}" && section "${fact%:*}" '' "$text"
 	done

@@ -7,7 +7,7 @@ dockershim=/var/run/dockershim.sock
 read_kubelet() {
 	pid=$(systemctl show -p MainPID kubelet)
 	kubelet=$({
-		cat "/proc/${pid#*=}/cmdline" | grep -ae --kubeconfig || {
+		grep -ae --kubeconfig "/proc/${pid#*=}/cmdline" || {
 			cat /var/lib/kubelet/*.env /etc/kubernetes/kubelet*.env
 			systemctl cat kubelet
 			cat /etc/default/kubelet /etc/sysconfig/kubelet
@@ -33,8 +33,9 @@ kubelet_socket() {
 	done
 	# Only releases with dockershim know the second flag.
 	case $(kubelet_flag container-runtime),$(kubelet_flag network-plugin) in docker,* | ,?*) echo $dockershim && return ;; esac
-	kubelet_flag container-runtime-endpoint "$(sed -n "s|^containerRuntimeEndpoint:[^/]*/*\(/[^\"' ]*\).*|\1|p" \
-		"$(kubelet_flag config /dev/null)" /var/lib/kubelet/*.yaml /etc/kubernetes/kubelet*.yaml | head -n 1)" | grep . && return
+	path=$(kubelet_flag container-runtime-endpoint "$(sed -n "s|^containerRuntimeEndpoint:[^/]*/*\(/[^\"' ]*\).*|\1|p" \
+		"$(kubelet_flag config /dev/null)" /var/lib/kubelet/*.yaml /etc/kubernetes/kubelet*.yaml)")
+	[ -z "$path" ] || { echo "${path%%"$newline"*}" && return; }
 	[ -e /var/lib/kubelet/config.yaml ] || return
 	if contains_dockershim; then echo $dockershim; else echo /run/containerd/containerd.sock; fi
 }

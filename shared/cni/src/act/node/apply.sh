@@ -26,9 +26,9 @@ restore() {
 	if [ "$tool" != "${tried:-}" ]; then
 		program=$(saver "${tool%-*}" "${tool#*-}")
 		program=${program%-save}-restore
-		# Other programs can lock the rules. Old releases cannot wait for them.
+		# Other programs can lock legacy rules. Old releases cannot wait for them.
 		lock=-w lent=$(lender "$program") tried=$tool
-		$limit $lent "$program" -n -w </dev/null 2>/dev/null || lock=''
+		[ "${tool#*-}" = legacy ] && $limit $lent "$program" -n -w </dev/null 2>/dev/null || lock=''
 	fi
 	$limit $lent "$program" -n $lock
 }
@@ -36,7 +36,7 @@ restore() {
 # Unlike `ipset restore`, this continues after an error. Its exit code is always 0.
 ipsets() {
 	$limit ipset -exist -
-	! grep -qv '^Warning: ' "$folder/said"
+	[ ! -s "$folder/said" ] || ! grep -qv '^Warning: ' "$folder/said"
 }
 
 # conntrack also fails if there is nothing to delete.
@@ -186,7 +186,7 @@ trap 'rm -rf "$folder"' EXIT
 trap 'exit 1' HUP INT TERM
 read -r token
 folder=$(trap '' HUP INT TERM && mktemp -d "/run/kubectl-upkeep.$token.XXXXXX") && mkdir "$folder/undo" "$folder/ran" &&
-	touch "$folder/running" "$folder/busy" "$folder/failed" || exit
+	true >"$folder/running" && true >"$folder/busy" && true >"$folder/failed" || exit
 number=0 batches=''
 while read -r tool length undo && [ "$tool" != end ]; do
 	number=$((number + 1))
@@ -233,4 +233,4 @@ else
 fi
 trap - EXIT HUP INT PIPE TERM
 exec 9<&-
-cat <&3
+while IFS= read -r line; do printf '%s\n' "$line"; done <&3

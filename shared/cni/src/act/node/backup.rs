@@ -1,6 +1,6 @@
 //! Saves what users may need to restore a node by hand.
 
-use std::{io, time::Duration};
+use std::{collections::BTreeSet, io, time::Duration};
 
 use flate2::{Compression, write::GzEncoder};
 use upkeep::ssh::{Host, HostError, Script};
@@ -53,8 +53,8 @@ pub async fn backup(
 ) -> Result<NodeBackup, HostError> {
     let paths = paths.iter().filter(|path| !path.starts_with(LOGS));
     let paths: String = paths.flat_map(|path| [path.as_str(), "\n"]).collect();
-    let shown: String = local.tables.iter().filter_map(shown).collect();
-    let state = host.succeed(STATE, shown.as_bytes(), limit);
+    let tables: String = hidden_tables(local);
+    let state = host.succeed(STATE, tables.as_bytes(), limit);
     let files = async {
         match paths.is_empty() {
             true => Ok(Vec::new()),
@@ -67,14 +67,27 @@ pub async fn backup(
     Ok(NodeBackup { state, files })
 }
 
-/// The line for a table of nftables that iptables shows completely.
-fn shown(table: &Table) -> Option<String> {
-    let family = match table.id.family {
-        Family::V4 => "ip",
-        Family::V6 => "ip6",
-    };
-    let is_shown = table.id.backend == Backend::Nft && !table.is_incompatible && table.hidden.is_none();
-    is_shown.then(|| format!("{family} {}\n", table.id.name))
+/// A line for each table of nftables that iptables does not show completely. nft would need seconds for the others.
+fn hidden_tables(local: &Local) -> String {
+    let is_hidden =
+        |table: &&Table| table.id.backend == Backend::Nft && (table.is_incompatible || table.hidden.is_some());
+    let of_iptables = local
+        .tables
+        .iter()
+        .filter(is_hidden)
+        .map(|table| match table.id.family {
+            Family::V4 => format!("ip {}", table.id.name),
+            Family::V6 => format!("ip6 {}", table.id.name),
+        });
+    let all: BTreeSet<String> = local
+        .nft
+        .iter()
+        .map(|table| format!("{} {}", table.family, table.name))
+        .chain(of_iptables)
+        .collect();
+    // nft would run what follows a `;` in a name.
+    let is_plain = |line: &String| line.chars().all(|c| c.is_ascii_alphanumeric() || " _./-".contains(c));
+    all.into_iter().filter(is_plain).map(|line| line + "\n").collect()
 }
 
 /// The rules in the output of a node, compressed with gzip. Writing to memory never fails.

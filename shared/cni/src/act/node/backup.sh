@@ -1,5 +1,5 @@
 # Prints the state of the network as text for people, compressed. The rules of iptables are missing: gather.sh has printed
-# them. The input has the tables that iptables shows completely, `FAMILY NAME` in each line.
+# them. The input has the tables of nftables to print, `FAMILY NAME` in each line.
 
 show() {
 	printf '\n# %s\n' "$*"
@@ -7,13 +7,10 @@ show() {
 }
 
 # Old releases of nft read all rules for each table. Some systems have no timeout.
-limit='timeout 10'
-$limit true 2>/dev/null || limit=''
-
-# The tables of nftables, except those in $shown: nft would need seconds for them. It would also run what follows a `;` in
-# a name.
 tables() {
-	nft list chains | sed -n 's/^table \([a-z0-9]* [A-Za-z0-9_./-]*\) {$/\1/p' | grep -vxF "$shown" | $limit sh -c '
+	limit='timeout 10'
+	$limit true 2>/dev/null || limit=''
+	printf %s "$wanted" | $limit sh -c '
 		while read -r family name; do
 			printf "\n# nft list table %s %s\n" "$family" "$name"
 			nft list table "$family" "$name" </dev/null
@@ -24,7 +21,7 @@ tables() {
 }
 
 state() {
-	tables
+	[ -z "$wanted" ] || tables
 	show ipset save
 	show ip -d addr
 	for family in -4 -6; do
@@ -33,5 +30,6 @@ state() {
 	done
 }
 
-shown=$(cat)
+wanted=''
+while read -r table; do wanted=$wanted$table$newline; done
 state 2>&1 </dev/null | gzip -1

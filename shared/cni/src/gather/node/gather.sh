@@ -6,6 +6,17 @@ for limit in 'timeout --foreground 5' 'timeout 5' ''; do
 	$limit true 2>/dev/null && break
 done
 
+# print_text KIND NAME: the section for $text. With megabytes of rules, printf of dash takes several times as long as cat. Other
+# shells need room in /tmp for that.
+print_text() {
+	length=${#text}
+	[ "$length" -gt 50000 ] || { section "$1" "$2" "$text" && return; }
+	printf '%s %s %s\n' "$1" "$length" "$2"
+	cat <<-TEXT || printf '%s\n' "$text"
+		$text
+	TEXT
+}
+
 # show KIND PROGRAM...: what the program prints, which is then also in $text, and why it fails.
 show() {
 	kind=$1
@@ -18,7 +29,7 @@ show() {
 	text=$($limit "$@" </dev/null)
 	code=$?
 	[ "$kind" != sandboxes ] || case $text in *'"id"'*) text=$(printf '%s\n' "$text" | shorten) ;; esac
-	section "$kind" "$*" "$text"
+	print_text "$kind" "$*"
 	case $code in
 	0) return ;;
 	124 | 143) section error "$*" 'no response in 5 seconds' ;;
@@ -158,11 +169,19 @@ strip() { sed -E 's/("io\.kubernetes\.cri\.pod-annotations":\{)("([^"\\]|\\.)*":
 ids() { sed -n 's/^ *"id": *"\([0-9a-f][0-9a-f]*\)",*$/\1/p'; }
 
 # setting KEY: the paths in this part of $info, "KEY": "/a" or "KEY": ["/a", "/b/"], without a slash at the end.
-setting() {
-	[ "$info" ] || return
-	printf '%s' "$info" | tr -d '\n' | sed -n "s/.*\"$1\": *\([^]}:]*\).*/\1/p" | tr '",[ ' '\n\n\n\n' |
-		sed -n 's|^\(/.*[^/]\)/*$|\1|p'
-}
+setting() (
+	set -f
+	case $info in *"\"$1\":"*) ;; *) exit ;; esac
+	IFS="\",[ $newline" is_meant=''
+	for word in $info; do
+		case $is_meant,$word in
+		",$1") is_meant=yes ;;
+		,* | yes, | yes,:) ;;
+		yes,/*[!/]*) printf '%s\n' "${word%"${word##*[!/]}"}" ;;
+		*) exit ;;
+		esac
+	done
+)
 
 # The same as crictl reads. Of the configuration only the part for CNI: the rest can contain passwords.
 runtime_by_curl() {
@@ -238,29 +257,35 @@ cni() {
 	fi
 }
 
-# list TEST [-L]: the files that match $patterns and pass the test. With -L, those to which links lead.
-list() {
-	printf '%s\n' "$patterns" | while IFS= read -r pattern; do
-		IFS=''
-		for path in $pattern; do
-			case $path in *"$newline"*) continue ;; esac
-			if test "$1" "$path"; then printf '%s\0' "$path"; fi
-		done
-	done | xargs -0 -r stat $2 -c '%f %s %Y %n'
-}
-
-# The real paths of the folders that match $patterns, if a symbolic link leads to them. Mount points have only real paths.
-resolve() {
-	printf '%s\n' "$patterns" | while IFS= read -r pattern; do
-		IFS=''
-		for path in $pattern; do
-			if [ -d "$path" ] && [ ! -L "$path" ] && cd -P "$path" && [ "$PWD" != "$path" ]; then section real "$path" "$PWD"; fi
-		done
+# Prints the paths that match $patterns, one in each line. It does not use `read`, which needs a system call for each byte.
+matching() (
+	IFS=$newline
+	for path in $patterns; do
+		case $path in *"$newline"*) continue ;; esac
+		if [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "$path"; fi
 	done
-}
+)
+
+# list TEST [-L]: those of $paths that pass the test. With -L, the files to which links lead.
+list() (
+	set -f
+	IFS=$newline
+	passing=$(for path in $paths; do if test "$1" "$path"; then printf '%s\n' "$path"; fi; done)
+	[ -z "$passing" ] || printf '%s\0' $passing | xargs -0 stat $2 -c '%f %s %Y %n'
+)
+
+# The real paths of the folders in $paths, if a symbolic link leads to them. Mount points have only real paths.
+resolve() (
+	set -f
+	IFS=$newline
+	for path in $paths; do
+		if [ -d "$path" ] && [ ! -L "$path" ] && cd -P "$path" && [ "$PWD" != "$path" ]; then section real "$path" "$PWD"; fi
+	done
+)
 
 files() {
 	patterns=$(printf '%s\n' "$folder" "$folder/*" '/var/lib/cni/results/*' '/var/lib/cni/cache/results/*' && cat)
+	paths=$(matching)
 	section files stat "$(list -L; list -e -L)"
 	resolve
 	# Where people and packages install plugins.
@@ -269,6 +294,7 @@ files() {
 	done
 	for folder in $(setting PluginDirs); do
 		patterns="$folder/*"
+		paths=$(matching)
 		section plugins "$folder" "$(list -e -L)"
 		section mount "$folder" "$(findmnt -n -o OPTIONS -T "$folder")"
 	done
