@@ -184,3 +184,17 @@ fn host_ports_in_nftables_are_listed_with_their_deletion() {
     machine.purge("flannel").expect(0);
     machine.sh("nft list table ip cni_hostport").says_nothing_of("8081");
 }
+
+#[test]
+fn the_bridge_of_a_former_pod_cidr_and_the_canaries_of_weave() {
+    let Some(machine) = Machine::start() else { return };
+    machine.sh("ip link add cni0 up type bridge; ip addr add 172.30.1.1/24 dev cni0; ip link add flannel.1 type vxlan id 1 dstport 8472
+        mkdir -p /run/flannel; echo FLANNEL_SUBNET=172.30.1.1/24 >/run/flannel/subnet.env
+        for table in filter nat mangle; do iptables-nft -t $table -N WEAVE-CANARY; done");
+    machine.purge("flannel").expect(0);
+    machine.purge("weave").expect(0);
+    machine
+        .sh("ip link; iptables-nft-save")
+        .says_nothing_of("cni0")
+        .says_nothing_of("WEAVE");
+}

@@ -102,6 +102,8 @@ network_faults() {
 if [[ $checks == *network ]]; then
 	wanted=(traffic outside nodes workloads)
 	[ "$checks" = new-network ] || run=judge-stays wanted=(traffic running nodeports outside apiservice)
+	# A pod that starts before its agent is Ready has to wait for a second try.
+	[ "$checks" = network ] || ! (hold nodes "$seconds" >/dev/null) || SECONDS=0
 	until faults=pods && pods >"$BED/judge.log" 2>&1 && faults=$(network_faults "${wanted[@]}") && [ -z "$faults" ]; do
 		[ $SECONDS -lt "$seconds" ] || { echo "$faults" && grep -v ^command "$BED/judge.log" >&2; exit 1; }
 		sleep 0.5

@@ -70,7 +70,7 @@ impl Problem {
     pub fn can_be_lag(&self) -> bool {
         matches!(
             self.topic,
-            Topic::Routes | Topic::ServiceRules | Topic::StrayPods | Topic::ProxyDown
+            Topic::PluginInput | Topic::Routes | Topic::ServiceRules | Topic::StrayPods | Topic::ProxyDown
         )
     }
 }

@@ -65,7 +65,11 @@ impl Doctor<'_> {
     pub async fn examine(&self, access: &mut Access) -> Result<Diagnosis> {
         let mut survey: Survey = self.read(access).await?;
         let first: Vec<Problem> = self.problems(access, &survey);
-        if first.iter().any(Problem::can_be_lag) {
+        let may_crash: bool = survey
+            .pods
+            .iter()
+            .any(|pod| pod.component.is_some() && pod.container.is_retrying);
+        if may_crash || first.iter().any(Problem::can_be_lag) {
             tokio::time::sleep(LAG).await;
             survey = self.read(access).await?;
         }

@@ -24,6 +24,8 @@ pub enum Topic {
     Backends,
     Firewall,
     HttpProxy,
+    /// A wrong value in a file that the agent writes for its plugin.
+    PluginInput,
     /// CNI configurations, plugins, their credentials and their free addresses.
     Plugin,
     Overlap,

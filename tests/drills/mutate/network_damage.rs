@@ -269,7 +269,7 @@ impl Chooser<'_> {
 
     /// One that the agent writes for its plugin.
     fn file(&mut self) -> Option<Damage> {
-        let file: String = self.one_of("ls /etc/cni/net.d/* /run/flannel/*")?.pop()?;
+        let file: String = self.one_of("ls /etc/cni/net.d/*conf* /run/flannel/*")?.pop()?;
         let old: String = self.site.sh(self.node, &format!("cat {file}"));
         let [new, line, word] = self.slip(&old)?;
         let write = |text: &str| format!("printf %s '{text}' >{file}");

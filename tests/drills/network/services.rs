@@ -29,7 +29,7 @@ pub fn stale_proxy(site: &Site) {
 pub fn nftables_proxy(site: &Site) {
     site.spend("");
     site.may_change("kube-proxy");
-    site.edit_map("kube-system kube-proxy", r#"s/mode: \\"\\"/mode: nftables/"#);
+    site.edit_map("kube-system kube-proxy", "s/mode: iptables/mode: nftables/");
     site.restart_pods("kube-proxy", Some("w1"));
     let delete: &str = "nft 'delete element ip kube-proxy service-ips { 10.96.0.10 . udp . 53 }'";
     until("the rules in nftables", || site.try_sh("w1", delete).code == Some(0));

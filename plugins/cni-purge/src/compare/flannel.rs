@@ -70,11 +70,15 @@ pub fn own(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
         .tunnel
         .as_ref()
         .and_then(|name| tunnel_fault(node, name, lease.cidr.network()).or_else(|| other_mac(name)));
-    let faults = of_tunnel.into_iter().chain(subnet_fault(scene, node, lease.cidr));
+    let of_file = subnet_fault(scene, node, lease.cidr).map(|text| Problem {
+        topic: Topic::PluginInput,
+        ..by_restart(scene, node, agent, text)
+    });
+    let of_tunnel = of_tunnel.map(|text| by_restart(scene, node, agent, text));
     Some(
-        faults
-            .map(|text| by_restart(scene, node, agent, text))
-            .chain(old_backend(scene, node, &lease))
+        [of_tunnel, of_file, old_backend(scene, node, &lease)]
+            .into_iter()
+            .flatten()
             .collect(),
     )
 }

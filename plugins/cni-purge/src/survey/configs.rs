@@ -106,7 +106,7 @@ fn files(object: &Value) -> BTreeMap<String, String> {
         .as_object()
         .into_iter()
         .flatten()
-        .filter_map(|(name, text)| Some((name.clone(), without_secrets(text.as_str()?))));
+        .filter_map(|(name, text)| Some((name.clone(), without_secrets(&as_file(name, text.as_str()?)))));
     let containers = items(&object["spec"]["template"]["spec"]["containers"]).filter_map(|container| {
         let variables = items(&container["env"]).filter_map(|one| {
             Some(format!(
@@ -124,6 +124,15 @@ fn files(object: &Value) -> BTreeMap<String, String> {
         ))
     });
     data.chain(containers).collect()
+}
+
+/// A key of a ConfigMap can also hold one value.
+fn as_file(key: &str, text: &str) -> String {
+    if text.contains(['\n', '{']) {
+        text.to_owned()
+    } else {
+        format!("{key}={text}")
+    }
 }
 
 /// It keeps the numbers of the lines.

@@ -2,10 +2,16 @@
 
 use std::net::IpAddr;
 
-use k8s_openapi::api::core::v1 as core;
+use k8s_openapi::{
+    api::core::v1 as core,
+    jiff::{SignedDuration, Timestamp},
+};
 use kube::{ResourceExt as _, api::ListParams};
 
 use crate::{change::is_ready, facts::Cluster, gather::cluster::Reader, remedy::PodName};
+
+/// A program with a wrong setting exits within this time.
+const JUST: SignedDuration = SignedDuration::from_secs(10);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Component {
@@ -43,6 +49,8 @@ pub struct Pod {
 pub struct Container {
     pub name: String,
     pub has_exited: bool,
+    /// It has just started after a crash. Without a readiness probe, it is Ready until the next one.
+    pub is_retrying: bool,
     /// Why the scheduler or the runtime does not start it.
     pub obstacle: Option<String>,
 }
@@ -161,6 +169,12 @@ fn container(status: &core::PodStatus) -> Container {
         found.state.clone().unwrap_or_default(),
         found.last_state.clone().unwrap_or_default(),
     );
+    let started: Option<Timestamp> = state
+        .running
+        .as_ref()
+        .and_then(|running| Some(running.started_at.as_ref()?.0));
+    let is_retrying: bool =
+        started > Some(Timestamp::now() - JUST) && last.terminated.as_ref().is_some_and(|end| end.exit_code != 0);
     let waiting = state
         .waiting
         .filter(|waiting| waiting.reason.as_deref() != Some("CrashLoopBackOff"));
@@ -171,6 +185,7 @@ fn container(status: &core::PodStatus) -> Container {
     Container {
         name: found.name.clone(),
         has_exited,
+        is_retrying,
         obstacle: waiting.and_then(|waiting| waiting.message).or(end),
     }
 }

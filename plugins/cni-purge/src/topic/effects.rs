@@ -15,6 +15,7 @@ impl Topic {
     pub(super) fn effect(self) -> Option<Effect> {
         use Topic::*;
         let (phrase, local, remote): (&str, &[Self], &[Self]) = match self {
+            Plugin => ("the CNI plugin fails", &[PluginInput], &[]),
             Filter => ("a rule drops packets", &[Forwarding, Backends, Firewall], &[]),
             ProxyDown => ("kube-proxy fails", &[NodeDown], &[Firewall, ProxySetting]),
             ServiceRules => ("Services fail", &[NodeDown, HttpProxy, ProxyDown], &[ProxySetting]),
@@ -38,6 +39,7 @@ impl Topic {
                     NodeDown,
                     AgentSetting,
                     HttpProxy,
+                    PluginInput,
                     Plugin,
                     ServiceRules,
                     Agent,
@@ -56,6 +58,7 @@ impl Topic {
                     Conflict,
                     Backends,
                     Firewall,
+                    PluginInput,
                     Overlap,
                     Mtu,
                     Filter,
@@ -66,10 +69,25 @@ impl Topic {
                     Path,
                 ],
             ),
+            // An endpoint or a NodePort can be on any node.
             LostService => (
                 "Services fail",
-                &[Forwarding, Backends, ProxyDown, ServiceRules, Routes, StrayPods, Path],
-                &[AgentSetting, Firewall, Overlap, ProxySetting, Filter, LostPackets],
+                &[],
+                &[
+                    AgentSetting,
+                    Forwarding,
+                    Backends,
+                    Firewall,
+                    Overlap,
+                    ProxySetting,
+                    Filter,
+                    ProxyDown,
+                    ServiceRules,
+                    Routes,
+                    StrayPods,
+                    Path,
+                    LostPackets,
+                ],
             ),
             SystemPod => (
                 "system pods are not Ready",
