@@ -69,7 +69,7 @@ fn s05_a_dead_webhook_that_is_asked_about_deletions() {
     --- exit Some(4)
     "#);
     assert_eq!(webhooks(&scene, &name), before);
-    scene.mended(&["--force-up-to=neutralise"]);
+    scene.mended_as_hinted();
     assert_eq!(webhooks(&scene, &name), before);
 }
 
@@ -96,7 +96,7 @@ fn s06_the_status_is_another_way() {
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
     "#);
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s06 is deleted
     --- stderr
     taking step strip: ingress.networking.k8s.io s06/web: remove ingress.k8s.aws/resources
@@ -150,7 +150,7 @@ fn s40_a_dead_webhook_that_is_asked_about_everything() {
     });
     kubectl(scene.cluster, &["delete", "namespace", "s40", "--wait=false"]);
     scene.diagnosed("webhook-down");
-    scene.mended(&["--force-up-to=neutralise"]);
+    scene.mended_as_hinted();
     assert_eq!(webhooks(&scene, &name), narrower);
 }
 
@@ -194,7 +194,7 @@ fn s50_a_dead_webhook_for_some_objects_only() {
       hint: the next step is 'neutralise': re-run with --force-up-to=neutralise to allow it
     --- exit Some(0)
     "#);
-    scene.mended(&["--force-up-to=neutralise"]);
+    scene.mended_as_hinted();
     assert_eq!(webhooks(&scene, &name), before);
 }
 

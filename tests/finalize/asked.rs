@@ -21,6 +21,11 @@ pub fn typed(scene: &Scene, args: &[&str], answers: &[&str]) -> Ran {
 
 /// As [`typed`], on any cluster.
 pub fn typed_on(cluster: &Cluster, args: &[&str], answers: &[&str]) -> Ran {
+    // Wide enough that no line is broken.
+    typed_in(cluster, args, answers, 10_000)
+}
+
+pub fn typed_in(cluster: &Cluster, args: &[&str], answers: &[&str], columns: usize) -> Ran {
     let plugin = command(cluster, args);
     let words = plugin.get_args().map(|word| word.to_string_lossy().into_owned());
     let words: Vec<String> = std::iter::once(env!("CARGO_BIN_EXE_kubectl-finalize").to_owned())
@@ -34,8 +39,7 @@ pub fn typed_on(cluster: &Cluster, args: &[&str], answers: &[&str]) -> Ran {
         .envs(plugin.get_envs().filter_map(|(name, value)| Some((name, value?))))
         .env("PATH", std::env::var_os("PATH").unwrap_or_default())
         .env("SHELL", "/bin/sh")
-        // Wide enough that no line is broken.
-        .env("COLUMNS", "10000")
+        .env("COLUMNS", columns.to_string())
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()

@@ -53,7 +53,7 @@ fn three_causes_at_once() {
     --- exit Some(0)
     "#);
     // The change with less force comes first.
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/three is deleted
     --- stderr
     taking step neutralise: bypass webhook three.example.com in namespace three until the run ends, only for you and the controllers that delete objects
@@ -98,7 +98,7 @@ fn five_thousand_objects() {
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
 }
 
 /// Three hundred kinds. One object of one kind is stuck.

@@ -30,7 +30,7 @@ fn s10_a_load_balancer_without_a_cloud() {
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
     ");
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s10 is deleted
     --- stderr
     taking step strip: service s10/lb: remove service.kubernetes.io/load-balancer-cleanup
@@ -107,7 +107,7 @@ fn a_controller_that_runs_outside_of_the_cluster() {
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
     --- exit Some(0)
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
 }
 
 /// kube-controller-manager does not run, so finalize does not force anything.
@@ -203,7 +203,7 @@ fn s35_a_dependent_outside_of_the_namespace() {
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     assert!(cluster.get("storage.k8s.io/v1/StorageClass", "", "s35").is_none());
 }
 

@@ -55,7 +55,7 @@ fn s07_a_conversion_webhook_that_is_gone() {
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     "#);
-    assert_steps!(scene.mended(&["--force-up-to=narrow"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s07 is deleted
     --- stderr
     taking step narrow: delete gizmo.s07.example.com g through version v1, which needs no conversion
@@ -96,7 +96,7 @@ fn s28_a_stored_version_that_is_not_there_any_more() {
       hint: the next step is 'repair': re-run with --force-up-to=repair to allow it
     --- exit Some(0)
     ");
-    assert_steps!(scene.mended(&["--force-up-to=repair"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s28 is deleted
     --- stderr
     taking step repair: add version v1alpha1 to relics.s28.example.com again, with storage: false
@@ -214,21 +214,19 @@ fn s08c_a_definition_whose_objects_cannot_be_converted() {
         conversion webhook for s08c.example.com/v1, Kind=Kindgears failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         possible steps:
           by hand     repair the conversion webhook
-          narrow      delete gear.s08c.example.com g through version v1, which needs no conversion
           neutralise  [loses data] set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
-      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
+      hint: try the steps marked 'by hand' above first
+      hint: as a last resort, re-run with --force-up-to=neutralise: this loses data
     --- exit Some(0)
     "#);
-    assert_steps!(finalize(scene.cluster, &[&crd, "--force-up-to=strip"]).expect(0), @r#"
+    assert_steps!(finalize(scene.cluster, &[&crd, "--force-up-to=strip"]).expect(0), @"
     customresourcedefinition.apiextensions.k8s.io/gears.s08c.example.com is deleted
     --- stderr
-    taking step narrow: delete gear.s08c.example.com g through version v1, which needs no conversion
-    Warning: Error from server (InternalError): conversion webhook for s08c.example.com/v1, Kind=Kindgears failed: Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
     taking step neutralise: set the conversion strategy of gears.s08c.example.com to None until the run ends; until then, all clients read and write its objects without conversion
     taking step strip: gear.s08c.example.com s08c/g: remove example.com/cleanup
     changed objects are saved; to restore them: kubectl finalize restore SAVED
     --- exit Some(0)
-    "#);
+    ");
     assert!(scene.cluster.get(KIND, "", &name).is_none());
 }
 
@@ -270,6 +268,6 @@ fn s27_an_object_that_its_schema_does_not_allow() {
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     scene.cluster.delete(KIND, "", &name);
 }

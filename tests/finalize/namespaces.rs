@@ -28,7 +28,7 @@ fn s01_one_object_with_an_unknown_finalizer() {
     ");
     let ran = scene.finalize(&["--timeout=20s"]).expect(4);
     assert!(!scene.is_gone(), "{}", ran.text());
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s01 is deleted
     --- stderr
     taking step strip: configmap s01/a: remove example.com/cleanup
@@ -59,7 +59,7 @@ fn s13_a_foreign_finalizer_on_the_namespace() {
       hint: the next step is 'strip': re-run with --force-up-to=strip to allow it
     --- exit Some(0)
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn s03_pods_go_first() {
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s03 is deleted
     --- stderr
     taking step strip: pod s03/p: remove example.com/pod
@@ -158,7 +158,7 @@ fn s14_a_finalizer_in_the_spec_of_the_namespace() {
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s14 is deleted
     --- stderr
     taking step strip: remove example.com/origin from spec.finalizers
@@ -198,7 +198,7 @@ fn s15_a_zombie_is_deleted_once_more() {
       hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
     --- exit Some(0)
     ");
-    assert_steps!(scene.mended(&["--force-up-to=narrow"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s15 is deleted
     --- stderr
     taking step narrow: delete configmap kube-root-ca.crt, because the namespace controller does not

@@ -107,7 +107,7 @@ fn s45_one_hold_after_the_other() {
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
     --- exit Some(0)
     ");
-    assert_steps!(scene.mended(&["--force-up-to=strip"]), @"
+    assert_steps!(scene.mended_as_hinted(), @"
     namespace/s45 is deleted
     --- stderr
     taking step strip: pod s45/p: remove example.com/cleanup
@@ -131,7 +131,7 @@ fn s53_pods_of_a_deployment_that_have_a_finalizer() {
     });
     scene.delete();
     let shown = scene.finalize(&["--dry-run=client"]).expect(0);
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     testsupport::needs!(33, "namespaces that delete their pods first");
     assert_run!(shown, @"
     --- stderr

@@ -26,6 +26,8 @@ mod ownership;
 mod plans;
 #[path = "reports/refusals.rs"]
 mod refusals;
+#[path = "reports/screens.rs"]
+mod screens;
 #[path = "reports/silence.rs"]
 mod silence;
 #[path = "reports/taints.rs"]

@@ -152,6 +152,12 @@ impl Scene {
         ran
     }
 
+    /// The same with the flags of the first hint.
+    #[track_caller]
+    pub fn mended_as_hinted(&self) -> Ran {
+        self.finalize(&["--dry-run=client"]).follow(|flags| self.mended(flags))
+    }
+
     /// Waits until a diagnosis has a cause with this id, and returns the text of the next one.
     #[track_caller]
     pub fn diagnosed(&self, id: &str) -> Ran {

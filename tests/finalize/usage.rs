@@ -138,10 +138,10 @@ fn the_whole_help() {
               
               [default: 500]
 
-      -o, --output <json|yaml>
-              Output format
+      -o, --output <json|yaml|wide>
+              Output format; "wide" shows every object and step of a diagnosis
               
-              [possible values: json, yaml]
+              [possible values: json, yaml, wide]
 
       -h, --help
               Print help (see a summary with '-h')
@@ -372,7 +372,7 @@ fn flags_that_do_not_belong_there() {
         &["ns", "x", "--leave-behind=y", "--force-up-to=strip"],
         &["ns", "x", "--powered-off="],
         &["ns", "x", "--powered-off=a,"],
-        &["cm", "a", "-o", "wide"],
+        &["cm", "a", "-o", "name"],
         &["ns", "x", "--force-up-to=all"],
         &["ns", "x", "--apply=p"],
     ];
@@ -427,9 +427,9 @@ fn flags_that_do_not_belong_there() {
     $ ns x --powered-off=a,
     error: --powered-off needs the names of the nodes: --powered-off=NODE[,NODE]
       hint: re-run without --powered-off to list the nodes that have stopped reporting; name only those whose machines are definitely powered off
-    $ cm a -o wide
-    error: invalid value 'wide' for '--output <json|yaml>'
-      [possible values: json, yaml]
+    $ cm a -o name
+    error: invalid value 'name' for '--output <json|yaml|wide>'
+      [possible values: json, yaml, wide]
 
     For more information, try '--help'.
     $ ns x --force-up-to=all

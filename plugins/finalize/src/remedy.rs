@@ -77,6 +77,17 @@ fn by_hand<S: Serializer>(fix: &Option<Fix>, to: S) -> Result<S::Ok, S::Error> {
     to.serialize_bool(fix.is_none())
 }
 
+/// What the text of the removal of a finalizer says about its loss. All ways to lose nothing count as one.
+pub fn loss(text: &str) -> Option<&str> {
+    const NOTHING: &str = "nothing is lost";
+    let (_, lost) = text.split_once("; ")?;
+    Some(if lost.split(':').next() == Some(NOTHING) {
+        NOTHING
+    } else {
+        lost
+    })
+}
+
 impl Remedy {
     /// What only a person can do.
     pub fn by_hand(force: Force, text: impl Into<String>) -> Self {

@@ -111,7 +111,7 @@ fn r21_an_object_that_owns_itself() {
     --- exit Some(0)
     ");
     assert!(cluster.get("v1/ConfigMap", "r21", "self").is_none());
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
 }
 
 /// A variant: many objects of several kinds, and one of them waits for another object.

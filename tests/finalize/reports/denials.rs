@@ -64,7 +64,7 @@ fn r20_a_policy_that_keeps_a_finalizer() {
     wait_for("the policy to be out of force", DEFAULT_TIMEOUT, || {
         removal(&scene, &["ingress", "web"]).is_empty().then_some(())
     });
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     kubectl(scene.cluster, &["delete", "validatingadmissionpolicy", &name]);
 }
 

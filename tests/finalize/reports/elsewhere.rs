@@ -91,7 +91,7 @@ fn r26_an_object_of_another_namespace_in_a_version_that_is_gone() {
     objects of relics.r26.example.com are stored in version v1alpha1, which its definition lacks, so no namespace can be deleted: request to convert CR from an invalid group/version: r26.example.com/v1alpha1
     add version v1alpha1 to the definition again, with storage: false; 'kubectl finalize ns NAME --force-up-to=repair' does that for a stuck namespace
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     assert!(
         cluster
             .get("r26.example.com/v1/Kindrelics", "r26-keeper", "r")
@@ -228,7 +228,7 @@ fn r27_a_tenant_without_rights() {
       hint: only the steps marked 'by hand' above help
     --- exit Some(4)
     ");
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
 }
 
 /// `--leave-behind` has no effect if something else holds the object, so it is an error.
@@ -266,5 +266,5 @@ fn r27_leave_behind_that_has_no_effect() {
     ");
     let held = scene.cluster.get("v1/ConfigMap", "r27-behind", "a").unwrap();
     assert_eq!(held["metadata"]["finalizers"], json!(["example.com/cleanup"]));
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
 }

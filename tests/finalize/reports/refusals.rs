@@ -67,7 +67,7 @@ fn r29_a_mutating_webhook_that_makes_every_change_invalid() {
     wait_for("it to be out of force", DEFAULT_TIMEOUT, || {
         removal(&scene, &["boxes", "b"]).is_empty().then_some(())
     });
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     scene.cluster.delete(DEFINITION, "", &kind);
 }
 
@@ -141,7 +141,7 @@ fn r29_a_rule_that_refuses_every_change() {
     wait_for("the rule to be out of force", DEFAULT_TIMEOUT, || {
         removal(&scene, &["crates", "c"]).is_empty().then_some(())
     });
-    scene.mended(&["--force-up-to=strip"]);
+    scene.mended_as_hinted();
     scene.cluster.delete(DEFINITION, "", &kind);
 }
 

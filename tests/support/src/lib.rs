@@ -38,6 +38,7 @@ mod etcd;
 mod felix;
 pub mod gate;
 mod guardian;
+mod hints;
 mod hosts;
 mod https;
 mod images;

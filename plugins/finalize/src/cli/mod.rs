@@ -159,18 +159,19 @@ pub struct Cli {
     #[arg(long, value_name = "N", default_value_t = 500)]
     pub chunk_size: u32,
 
-    /// Output format
-    #[arg(long, short = 'o', value_name = "json|yaml", value_parser = document_formats())]
+    /// Output format; "wide" shows every object and step of a diagnosis
+    #[arg(long, short = 'o', value_name = "json|yaml|wide", value_parser = formats())]
     pub output: Option<Format>,
 
     #[command(flatten)]
     pub kube: KubeArgs,
 }
 
-/// There is one text format for people, so `-o` has no `name` or `wide`.
-fn document_formats() -> impl TypedValueParser<Value = Format> {
-    PossibleValuesParser::new(["json", "yaml"]).map(|format| match format.as_str() {
+/// `-o` has no `name`.
+fn formats() -> impl TypedValueParser<Value = Format> {
+    PossibleValuesParser::new(["json", "yaml", "wide"]).map(|format| match format.as_str() {
         "json" => Format::Json,
+        "wide" => Format::Wide,
         _ => Format::Yaml,
     })
 }

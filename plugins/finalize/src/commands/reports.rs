@@ -47,7 +47,12 @@ pub async fn preflight(context: &Context<'_>, name: &str) -> Result<Exit> {
     let ui = context.ui;
     let document = render::document::Document::of(&diagnosis, &target, &[], exit);
     if !render::as_document(ui, context.options.format, &document)? {
-        ui.prose(&render::diagnosis::beforehand(&diagnosis, &target, ui));
+        ui.prose(&render::diagnosis::beforehand(
+            &diagnosis,
+            &target,
+            context.options.format,
+            ui,
+        ));
     }
     Ok(exit)
 }

@@ -40,6 +40,8 @@ pub const WRITTEN_BACK: &str = "written-back";
 pub const CONTROLLER_SAYS: &str = "controller-says";
 /// The kind of the subject of a denial by a webhook.
 pub const WEBHOOK: &str = "webhook";
+/// The beginning of the evidence that says what a finalizer is for.
+pub const ENSURES: &str = "the finalizer ensures";
 /// The name of an unknown actor.
 pub const UNKNOWN_CONTROLLER: &str = "an unknown controller";
 /// The name of the actor if no program removes the finalizer.
@@ -99,6 +101,11 @@ impl Cause {
         self
     }
 
+    /// See [`Actor::closed_home`].
+    pub fn closed_home(&self) -> Option<&str> {
+        self.actor.as_ref()?.closed_home.as_deref()
+    }
+
     /// Whether force against its actor needs `--even-if-alive`.
     pub fn may_be_alive(&self) -> bool {
         self.actor
@@ -136,6 +143,9 @@ pub struct Actor {
     /// Its Deployment, StatefulSet or DaemonSet, if it has one.
     #[serde(skip)]
     pub workload: Option<Key>,
+    /// Its namespace, if it does not run and that is Terminating: no pod can start there.
+    #[serde(skip)]
+    pub closed_home: Option<String>,
 }
 
 impl Actor {
@@ -145,6 +155,7 @@ impl Actor {
             liveness,
             evidence: evidence.into(),
             workload: None,
+            closed_home: None,
         }
     }
 }

@@ -15,8 +15,8 @@ use upkeep::report::{Finding, ObjRef, Severity};
 
 pub use self::{
     cause::{
-        Actor, CONTROLLER_SAYS, Cause, CauseKey, DENIED, Liveness, PERSON, REFUSED, UNKNOWN_CONTROLLER, WEBHOOK,
-        WRITTEN_BACK,
+        Actor, CONTROLLER_SAYS, Cause, CauseKey, DENIED, ENSURES, Liveness, PERSON, REFUSED, UNKNOWN_CONTROLLER,
+        WEBHOOK, WRITTEN_BACK,
     },
     draft::{Draft, Link},
     lookup::{Answered, Lookup, Unanswered, Unknown},

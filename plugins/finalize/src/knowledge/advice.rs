@@ -9,6 +9,16 @@ impl Entry {
         Some(format!("before the controller runs: {first}"))
     }
 
+    /// What to do if the controller cannot run again.
+    pub fn without_controller(&self) -> String {
+        let cleanup = match self.risk {
+            Risk::Bookkeeping => "",
+            Risk::Orphans | Risk::External => "delete by hand what you no longer need, then ",
+            Risk::Data => "save the data that you still need, then ",
+        };
+        format!("{cleanup}remove the finalizer")
+    }
+
     /// All steps, for a controller that may not run.
     pub fn steps(&self) -> Vec<String> {
         let special = self.right.clone();
@@ -26,15 +36,10 @@ impl Entry {
         let stays = special
             .as_deref()
             .unwrap_or("check its log, and the events of the object");
-        let cleanup = match self.risk {
-            Risk::Bookkeeping => "",
-            Risk::Orphans | Risk::External => "delete by hand what you no longer need, then ",
-            Risk::Data => "save the data that you still need, then ",
-        };
         let general = [
             start.to_owned(),
             format!("if the finalizer stays: {stays}"),
-            format!("if the controller no longer exists: {cleanup}remove the finalizer"),
+            format!("if the controller no longer exists: {}", self.without_controller()),
         ];
         self.preparation().into_iter().chain(general).collect()
     }

@@ -13,7 +13,7 @@ mod tests;
 use crate::{
     diagnose::Cause,
     knowledge::Risk,
-    remedy::{Fix, Force, Remedy},
+    remedy::{Fix, Force, Remedy, loss},
 };
 
 pub use self::{
@@ -52,7 +52,7 @@ impl Step {
     }
 
     /// What a question says about its risk.
-    pub fn warning(&self) -> &'static str {
+    pub fn warning(&self) -> &str {
         self.risk.and_then(Risk::warning).unwrap_or(match self.fix {
             Fix::ScaleUp { .. } => "the controller resumes all its work",
             Fix::Evict { .. } | Fix::TaintOutOfService { .. } => "stops pods",
@@ -60,7 +60,9 @@ impl Step {
             Fix::ServeVersion { .. } => "clients can use this version again",
             Fix::DeleteAgain { .. } | Fix::DeleteInVersion { .. } | Fix::AbandonContent { .. } => "deletes the object",
             Fix::UnblockOwner { .. } => "the owner is deleted before its dependent",
-            Fix::RemoveFinalizer { .. } | Fix::RemoveNamespaceFinalizer { .. } => "a record can be wrong afterwards",
+            Fix::RemoveFinalizer { .. } | Fix::RemoveNamespaceFinalizer { .. } => {
+                loss(&self.text).unwrap_or("skips the cleanup of its controller")
+            }
         })
     }
 

@@ -35,7 +35,9 @@ pub fn groups<'a>(causes: impl Iterator<Item = &'a Cause>) -> Vec<Vec<&'a Cause>
     groups
 }
 
-pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec<String> {
+/// It names up to `shown` objects.
+pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, shown: usize, styles: &Styles) -> Vec<String> {
+    let names = |objects: Vec<&ObjRef>| list(objects.iter().map(|object| escape(&object.to_string())), shown);
     let Some(cause) = group.first() else {
         return Vec::new();
     };
@@ -45,7 +47,7 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec
             plural(many, "object"),
             escape(&actor.name),
             escape(&cause.key.detail),
-            names(group.iter().map(|cause| &cause.key.subject))
+            names(group.iter().map(|cause| &cause.key.subject).collect())
         ),
         _ => escape(&cause.summary),
     };
@@ -84,7 +86,7 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, styles: &Styles) -> Vec
     lines
 }
 
-fn of_actor(actor: &Actor, styles: &Styles) -> String {
+pub fn of_actor(actor: &Actor, styles: &Styles) -> String {
     let liveness = match actor.liveness {
         Liveness::Alive => styles.good("alive"),
         Liveness::Stalled => styles.warn("alive, but cannot continue"),
@@ -110,7 +112,7 @@ pub fn names<'a>(objects: impl IntoIterator<Item = &'a ObjRef, IntoIter: ExactSi
     list(objects.into_iter().map(|object| escape(&object.to_string())), SHOWN)
 }
 
-fn of_remedy(remedy: &Remedy, styles: &Styles) -> String {
+pub fn of_remedy(remedy: &Remedy, styles: &Styles) -> String {
     // No force makes the run do this.
     let force = match remedy.fix {
         Some(_) => remedy.force.name(),

@@ -1,11 +1,15 @@
 //! The state of the target, then the causes with what can be done about each.
 
 use upkeep::{
+    output::Format,
     report::Severity,
     ui::{Styles, Ui, escape, plural},
 };
 
-use super::cause::{groups, of_group};
+use super::{
+    cause::{groups, of_group},
+    summary,
+};
 use crate::{
     diagnose::{CONTROLLER_SAYS, Cause, Diagnosis, State},
     facts::Key,
@@ -16,9 +20,11 @@ use crate::{
 const BEGINS: i64 = 10;
 /// How many causes behind others, and how many deletions in progress are named.
 const SHOWN: usize = 5;
+/// So many finalizers fit on a screen in their full form.
+const IN_FULL: usize = 2;
 
 /// The causes that would hold a target that is not being deleted yet.
-pub fn beforehand(diagnosis: &Diagnosis, target: &Key, ui: &Ui) -> String {
+pub fn beforehand(diagnosis: &Diagnosis, target: &Key, format: Format, ui: &Ui) -> String {
     let styles = ui.styles();
     let name = name(target, styles);
     let count = groups(diagnosis.roots()).len();
@@ -37,7 +43,7 @@ pub fn beforehand(diagnosis: &Diagnosis, target: &Key, ui: &Ui) -> String {
         ),
         _ => verdict(diagnosis, target, false, styles),
     };
-    with_details(first, diagnosis, false, styles)
+    with_details(first, diagnosis, false, format, styles)
 }
 
 /// Without ages, which change all the time: `46s`, `2m10s`.
@@ -54,8 +60,14 @@ pub fn ageless(text: &str) -> String {
 }
 
 /// `acted`: the run has changed something, so the conditions are from before that.
-pub fn text(diagnosis: &Diagnosis, target: &Key, acted: bool, styles: &Styles) -> String {
-    with_details(verdict(diagnosis, target, acted, styles), diagnosis, acted, styles)
+pub fn text(diagnosis: &Diagnosis, target: &Key, acted: bool, format: Format, styles: &Styles) -> String {
+    with_details(
+        verdict(diagnosis, target, acted, styles),
+        diagnosis,
+        acted,
+        format,
+        styles,
+    )
 }
 
 /// The target did not exist when the run began, or its name was mistyped.
@@ -94,7 +106,26 @@ fn verdict(diagnosis: &Diagnosis, target: &Key, acted: bool, styles: &Styles) ->
     format!("{name} has been Terminating for {}: {why}", age(seconds))
 }
 
-fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, styles: &Styles) -> String {
+/// Finalizers get a summary if their full form would repeat a controller, or fill the screen.
+fn roots(diagnosis: &Diagnosis, format: Format, shown: usize, styles: &Styles) -> Vec<String> {
+    let is_finalizer = |cause: &&Cause| cause.key.id == "finalizer" && cause.actor.is_some();
+    let blocks = summary::blocks(diagnosis.roots().filter(is_finalizer));
+    let is_summary =
+        format != Format::Wide && groups(diagnosis.roots().filter(is_finalizer)).len() > blocks.len().min(IN_FULL);
+    let in_full = groups(diagnosis.roots().filter(|cause| !is_summary || !is_finalizer(cause)));
+    let mut lines: Vec<String> = in_full
+        .iter()
+        .flat_map(|group| of_group(group, diagnosis, shown, styles))
+        .collect();
+    if is_summary {
+        lines.extend(blocks.iter().flat_map(|block| summary::of_block(block, styles)));
+        lines.push(styles.dim("    -o wide shows every object and step"));
+    }
+    lines
+}
+
+fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, format: Format, styles: &Styles) -> String {
+    let shown = if format == Format::Wide { usize::MAX } else { SHOWN };
     let mut lines = vec![first];
     let is_old = |id| acted && id == CONTROLLER_SAYS;
     for note in diagnosis.notes.iter().filter(|note| !is_old(note.id)) {
@@ -102,18 +133,16 @@ fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, styles: &Styl
         let severity = note.severity.min(Severity::Warning);
         lines.push(styles.labelled(severity, &escape(&note.evidence)));
     }
-    for group in groups(diagnosis.roots()) {
-        lines.extend(of_group(&group, diagnosis, styles));
-    }
+    lines.extend(roots(diagnosis, format, shown, styles));
     let behind = diagnosis.causes.iter().filter(|cause| !cause.behind.is_empty());
     let behind: Vec<&Cause> = behind.collect();
     let label = styles.dim("after that:");
-    let named = behind.iter().take(SHOWN);
+    let named = behind.iter().take(shown);
     lines.extend(named.map(|cause| format!("  {label} {}", escape(&cause.summary))));
-    let more = behind.len().saturating_sub(SHOWN);
+    let more = behind.len().saturating_sub(shown);
     lines.extend((more > 0).then(|| format!("  {label} {more} more")));
     let label = styles.dim("in progress:");
-    for (object, why) in diagnosis.progressing.iter().take(SHOWN) {
+    for (object, why) in diagnosis.progressing.iter().take(shown) {
         lines.push(format!("{label} {}: {}", escape(&object.to_string()), escape(why)));
     }
     if let Some(first) = &diagnosis.not_started.first {

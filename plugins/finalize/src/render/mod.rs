@@ -10,6 +10,7 @@ pub mod orphans;
 mod page;
 pub mod restore;
 pub mod scan;
+mod summary;
 mod version_1;
 
 pub use self::cause::names;

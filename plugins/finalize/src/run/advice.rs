@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     Error,
-    ui::{list, rerun},
+    ui::{list, quoted, rerun},
 };
 
 use super::{Run, flags};
@@ -115,6 +115,20 @@ impl Run<'_> {
         };
         let flags = flags::line(flags.into_iter().chain(flags::place(self.context.options, true)));
         match risk.and_then(Risk::warning) {
+            warning if diagnosis.roots().all(|cause| cause.closed_home().is_some()) => {
+                let target = self.target;
+                let kind: String = format!("{}.{}", target.plural, target.group);
+                let kind: &str = if target.is_namespace() {
+                    "ns"
+                } else {
+                    kind.trim_end_matches('.')
+                };
+                let effect: String = warning.map(|warning| format!("; this {warning}")).unwrap_or_default();
+                error.hint(format!(
+                    "to remove the finalizers, run 'kubectl finalize {kind} {} {flags}'{effect}",
+                    quoted(&target.name)
+                ))
+            }
             Some(warning) => {
                 by_hand_first(error, diagnosis).hint(format!("as a last resort, re-run with {flags}: this {warning}"))
             }

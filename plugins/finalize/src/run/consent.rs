@@ -178,7 +178,7 @@ impl Consent<'_> {
 
 /// One answer is for one kind of loss.
 fn with_same_risk(mut steps: Vec<Step>) -> Vec<Step> {
-    let loss = |step: &Step| (step.warning(), step.consent.clone());
+    let loss = |step: &Step| (step.warning().to_owned(), step.consent.clone());
     let first = steps.first().map(loss);
     steps.retain(|step| Some(loss(step)) == first);
     steps

@@ -90,7 +90,10 @@ impl Run<'_> {
         if actions.backup.is_used() {
             let folder = actions.backup.folder().display();
             let restore = command("kubectl finalize restore", [folder.to_string().as_str()]);
-            ui.paragraph(&format!("changed objects are saved; to restore them: {restore}"));
+            ui.paragraph(&match attempts.is_empty() || attempts.iter().any(Attempt::is_done) {
+                true => format!("changed objects are saved; to restore them: {restore}"),
+                false => format!("no step has succeeded; the journal and the backup are in {folder}"),
+            });
         }
         for step in attempts.iter().filter(|a| a.is_done()).map(|a| &a.step) {
             let key = escape(&step.fix.key().to_string());

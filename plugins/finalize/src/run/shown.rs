@@ -39,7 +39,13 @@ impl Shown {
             render::diagnosis::absent(run.target, ui.styles())
         } else {
             let has_acted = attempts.iter().any(Attempt::is_done);
-            render::diagnosis::text(diagnosis, run.target, has_acted, ui.styles())
+            render::diagnosis::text(
+                diagnosis,
+                run.target,
+                has_acted,
+                run.context.options.format,
+                ui.styles(),
+            )
         };
         let before = self.text.as_deref().map(render::diagnosis::ageless);
         if !is_gone && before.as_ref() == Some(&render::diagnosis::ageless(&text)) {
@@ -70,7 +76,13 @@ impl Shown {
         let is_there = self.is_whole && ui.is_one_stream();
         if matches!(diagnosis.state, State::Terminating(_)) && !is_there {
             let has_acted = attempts.iter().any(Attempt::is_done);
-            let text = render::diagnosis::text(diagnosis, run.target, has_acted, ui.out_styles());
+            let text = render::diagnosis::text(
+                diagnosis,
+                run.target,
+                has_acted,
+                run.context.options.format,
+                ui.out_styles(),
+            );
             ui.prose(&text);
         }
     }

@@ -9,7 +9,7 @@ use super::{
     removal::{self, Via},
 };
 use crate::{
-    diagnose::{Answered, Cause, Draft, Liveness, Lookup, Unknown},
+    diagnose::{Actor, Answered, Cause, Draft, ENSURES, Liveness, Lookup, Unknown},
     facts::{ApiFailure, Item},
     knowledge::{Basis, Entry, Risk},
     remedy::{Fix, Force, Remedy},
@@ -65,7 +65,7 @@ fn by_controller(
         actor.evidence = format!("cannot determine what uses the object: {}", failure.message);
     }
     let can_start = remedies.iter().any(|r| r.force == Force::Repair && r.fix.is_some());
-    if let Some(right) = entry.and_then(|entry| advice(entry, actor.liveness, can_start))
+    if let Some(right) = entry.and_then(|entry| advice(entry, &actor, can_start))
         && !remedies.iter().any(|r| r.text == right)
     {
         remedies.push(Remedy::by_hand(Force::Repair, right));
@@ -79,7 +79,13 @@ fn by_controller(
     let summary = format!("{subject} waits for {} to remove its finalizer {name}", actor.name);
     draft.add(
         Cause::new(cause_of(item, name), vec![subject], summary)
-            .evidence(entry.map(|entry| format!("the finalizer ensures {}", entry.protects)))
+            .evidence(entry.map(|entry| format!("{ENSURES} {}", entry.protects)))
+            .evidence(
+                actor
+                    .closed_home
+                    .iter()
+                    .map(|home| format!("no controller can start in namespace/{home}, which is Terminating")),
+            )
             .evidence(hints)
             .evidence(removal.evidence)
             .actor(actor)
@@ -90,8 +96,9 @@ fn by_controller(
 }
 
 /// What people can do for the controller. `can_start`: finalize can start it.
-fn advice(entry: &Entry, liveness: Liveness, can_start: bool) -> Option<String> {
-    match liveness {
+fn advice(entry: &Entry, actor: &Actor, can_start: bool) -> Option<String> {
+    match actor.liveness {
+        _ if actor.closed_home.is_some() => Some(entry.without_controller()),
         Liveness::Alive | Liveness::Stalled => entry.right.clone(),
         _ if can_start => entry.preparation(),
         _ => Some(entry.steps().join("; ")),

@@ -129,7 +129,13 @@ impl<'s> Simulation<'s> {
         for look in 0..LOOKS {
             let (facts, diagnosis) = self.look(&options)?;
             let (target, now) = (self.world.target(), self.now());
-            let text = render::diagnosis::text(&diagnosis, &target, self.writes > 0, &Styles::default());
+            let text = render::diagnosis::text(
+                &diagnosis,
+                &target,
+                self.writes > 0,
+                upkeep::output::Format::Table,
+                &Styles::default(),
+            );
             prop_assert!(text.len() < 100_000, "{} bytes", text.len());
             if matches!(diagnosis.state, State::Unreadable(_)) {
                 return Ok(());

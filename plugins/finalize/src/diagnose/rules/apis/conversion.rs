@@ -43,7 +43,8 @@ pub fn failed<'a>(
     let is_down = !answers && is_down(lookup, definition, message)?;
     let bypass = is_down.then(|| bypass(&resource, definition));
     let cause = cause((id, &resource, definition), namespace, summary, message);
-    draft.add(cause.remedies(delete_in(version, kind, objects)).remedies(bypass));
+    let deletable: &[Object] = if is_storage(definition, version) { objects } else { &[] };
+    draft.add(cause.remedies(delete_in(version, kind, deletable)).remedies(bypass));
     Ok(objects)
 }
 
@@ -130,6 +131,12 @@ fn stored<'a, 'r>(
         }
     }
     Ok(None)
+}
+
+/// A deletion converts the object to the present storage version. Its dry run does not.
+fn is_storage(definition: &Value, version: &str) -> bool {
+    let mut versions = definition["spec"]["versions"].as_array().into_iter().flatten();
+    versions.any(|one| one["name"] == version && one["storage"] == true)
 }
 
 /// Objects can be deleted through the version in which they are stored: that needs no conversion.

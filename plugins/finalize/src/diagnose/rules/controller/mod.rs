@@ -21,7 +21,7 @@ pub use self::{
 use self::{
     liveness::{decide, unreadable},
     permission::{is_terminating, missing_right},
-    start::{guard_start, precaution, start_by_hand_only},
+    start::{closed_home, guard_start, precaution, start_by_hand_only},
 };
 use super::references::used_by;
 use crate::diagnose::lookup::{Candidate, Grant};
@@ -36,6 +36,10 @@ use crate::{
 /// workload that may not remove the finalizer.
 pub fn owner(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str, entry: Option<&Entry>) -> Answered<Owner> {
     let mut owner = find(lookup, item, finalizer, entry)?;
+    owner.actor.closed_home = closed_home(lookup, &owner.actor, entry)?;
+    if owner.actor.closed_home.is_some() {
+        owner.remedies.clear();
+    }
     if let Some(release) = entry.and_then(|entry| entry.legacy.as_ref()) {
         if owner.actor.liveness == Liveness::Alive {
             owner.actor.liveness = Liveness::Stalled;

@@ -2,12 +2,29 @@
 
 use upkeep::ui::command_on;
 
-use super::Owner;
+use super::{Owner, permission::is_terminating};
 use crate::{
-    diagnose::Lookup,
+    diagnose::{Actor, Answered, Liveness, Lookup},
     knowledge::{Entry, Risk},
     remedy::{Fix, Remedy},
 };
+
+/// See [`Actor::closed_home`]. Without a workload, its usual namespaces count.
+pub fn closed_home(lookup: &Lookup<'_>, actor: &Actor, entry: Option<&Entry>) -> Answered<Option<String>> {
+    let homes: &[String] = match (actor.liveness, &actor.workload, entry) {
+        (Liveness::Dead, Some(workload), _) => workload.namespace.as_slice(),
+        (Liveness::Unknown, None, Some(entry)) if actor.name == entry.remover && !entry.workloads.is_empty() => {
+            &entry.namespaces
+        }
+        _ => &[],
+    };
+    for home in homes {
+        if is_terminating(lookup, home)? {
+            return Ok(Some(home.clone()));
+        }
+    }
+    Ok(None)
+}
 
 /// What to do before the controller runs. It also continues the deletions of its other kinds.
 pub fn precaution(lookup: &Lookup<'_>, entry: &Entry) -> Option<String> {

@@ -33,13 +33,21 @@ pub fn used_by(lookup: &Lookup<'_>, object: &Object, uses: &[Use]) -> Answered<O
             users.extend(of_it.map(|user| (kind, user)));
         }
     }
+    let is_deleting = |user: &Value| !user["metadata"]["deletionTimestamp"].is_null();
+    users.sort_by_key(|(_, user)| is_deleting(user));
     let Some((kind, first)) = users.first() else {
         return Ok(None);
     };
     let text = |field: &str| first["metadata"][field].as_str().unwrap_or_default();
     let namespace = kind.namespaced.then(|| text("namespace"));
-    let line = command_on("kubectl delete", &kind.resource(), text("name"), namespace, &[]);
+    let verb: &str = if is_deleting(first) {
+        "kubectl finalize"
+    } else {
+        "kubectl delete"
+    };
+    let line = command_on(verb, &kind.resource(), text("name"), namespace, &[]);
     let what = match users.len() {
+        _ if is_deleting(first) => "what uses it is Terminating too; find out why".to_owned(),
         1 => "if you need neither this object nor its data, delete it first".to_owned(),
         count => {
             let objects = plural(count, "object");

@@ -168,7 +168,7 @@ pub fn volume<'a>(lookup: &Lookup<'a>, draft: &mut Draft, item: Item<'_>, name: 
     }
     let bound_to = claim.reference();
     let delete = command_on("kubectl delete", "pvc", &claim.name, Some(&namespace), &[]);
-    let way = format!("delete {bound_to} if you no longer need its data: '{delete}'");
+    let way = (!claim.is_deleting()).then(|| format!("delete {bound_to} if you no longer need its data: '{delete}'"));
     let summary = format!(
         "{} is bound to {bound_to}, which has to be deleted first",
         item.reference()
@@ -176,7 +176,7 @@ pub fn volume<'a>(lookup: &Lookup<'a>, draft: &mut Draft, item: Item<'_>, name: 
     draft.add(
         waits(item, name, summary)
             .behind(behind)
-            .remedies([Remedy::by_hand(Force::EvictUser, way)]),
+            .remedies(way.map(|way| Remedy::by_hand(Force::EvictUser, way))),
     );
     Ok(true)
 }

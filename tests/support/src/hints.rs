@@ -1,0 +1,36 @@
+//! Follows the first hint of a refusal, or of an object that is stuck.
+
+use crate::Ran;
+
+/// After these words, a hint has the flags for the next run.
+const OPENINGS: [&str; 3] = ["re-run with ", "(use ", "run 'kubectl finalize "];
+
+impl Ran {
+    /// The flags of the first hint that has some.
+    fn hinted_flags(&self) -> Option<Vec<&str>> {
+        let start: usize = OPENINGS.iter().filter_map(|words| self.stderr.find(words)).min()?;
+        let words = self.stderr[start..]
+            .lines()
+            .next()?
+            .split(' ')
+            .skip_while(|word| !word.starts_with("--"));
+        Some(
+            words
+                .take_while(|word| word.starts_with("--"))
+                .map(|word| word.trim_end_matches([':', ';', ',', '\'']))
+                .collect(),
+        )
+    }
+
+    /// Runs the plugin again with the flags of the first hint. That has to succeed, or to lead to another hint.
+    #[track_caller]
+    pub fn follow(&self, again: impl FnOnce(&[&str]) -> Self) -> Self {
+        let flags: Vec<&str> = self
+            .hinted_flags()
+            .unwrap_or_else(|| panic!("no hint with flags in\n{}", self.text()));
+        let next: Self = again(&flags);
+        let has_progress: bool = next.code == Some(0) || next.hinted_flags().is_some_and(|others| others != flags);
+        assert!(has_progress, "{flags:?} do not help:\n{}\n{}", self.text(), next.text());
+        next
+    }
+}
