@@ -101,10 +101,11 @@ fn a_webhook_that_admits_its_own_pod_needs_a_surge() {
             .expect(3)
             .says("last Ready backend of webhook guard.example.com, which cannot come back");
     }
-    place.evacuate(&[]).expect(3).says("--surge");
+    let refused = place.evacuate(&[]).expect(3);
+    refused.says("--surge");
     place.assert_untouched();
     needs!(22, "the deletion cost");
-    place.evacuate(&["--surge"]).expect(0);
+    refused.follow(|flags| place.evacuate(flags)).expect(0);
     assert_moved(&place, 3);
 }
 
@@ -118,7 +119,10 @@ fn after_a_failed_surge_such_a_pod_stays() {
         "spec": {"hard": {"pods": "0"}, "scopes": ["BestEffort"]}}),
     );
     wait_for("the quota", DEFAULT_TIMEOUT, || (!admits_pods(&place.ns)).then_some(()));
-    place.evacuate(&["--surge"]).expect(4).says("its surge failed");
+    place
+        .evacuate(&["--surge", "--force"])
+        .expect(4)
+        .says("its surge failed");
     assert!(place.ns.pods_on(&place.node)[0].starts_with("guard-"));
 }
 

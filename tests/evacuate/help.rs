@@ -37,7 +37,8 @@ fn help_of_all_flags() {
               Also evict pods that nothing re-creates; they, or their Job, are saved first
 
               These are pods without a controller, pods of a DaemonSet that no longer exists, and pods
-              whose Job fails without them
+              whose Job fails without them. Also the last replicas of a workload whose new pods the API
+              server denies; these are not saved
 
           --delete-emptydir-data[=<BOOL>]
               Also evict pods that use emptyDir volumes; the data in these volumes is lost
@@ -100,8 +101,8 @@ fn help_of_all_flags() {
           --dry-run[=<none|client|server>]
               Show what would happen, and change nothing
 
-              "client" only reads the cluster; "server" also asks the API server, by dry run, about each
-              cordon and each eviction
+              "client" runs the checks; "server" also asks the API server, by dry run, about each cordon
+              and each eviction
 
               Possible values:
               - none:   Change the cluster

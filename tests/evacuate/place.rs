@@ -212,6 +212,7 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
     ));
     filters.push((r"expires in at most [0-9]+s", "expires in at most TIME"));
     filters.push((r"127\.0\.0\.1:[0-9]+", "127.0.0.1:PORT"));
+    filters.push((r"gets no node: .*", "gets no node: REASONS"));
     // Nodes of other tests add reasons why a pod does not fit, and their number differs.
     const OTHERS: [(&str, &str); 4] = [
         (

@@ -12,9 +12,13 @@ mod locks;
 mod narrow;
 #[path = "reports/operators.rs"]
 mod operators;
+#[path = "reports/outages.rs"]
+mod outages;
 #[path = "reports/partial.rs"]
 mod partial;
 #[path = "reports/recovering.rs"]
 mod recovering;
 #[path = "reports/room.rs"]
 mod room;
+#[path = "reports/waits.rs"]
+mod waits;

@@ -3,18 +3,25 @@
 use std::{collections::BTreeSet, rc::Rc, time::Duration};
 
 use k8s_openapi::api::core::v1 as core;
-use upkeep::{Exit, Result, output::Format, ui::Ui};
+use tokio::time::{Instant, sleep_until, timeout_at};
+use upkeep::{Exit, Result, output::Format, report::Finding, ui::Ui};
 
 use crate::{
     drive::{Ended, saving::RunBackup},
     engine::{State, event::Outcome, states::NodeState},
-    facts::Uid,
-    gather::{Lists, sandboxes},
+    facts::{Budget, Uid},
+    gather::{Lists, obstacles, sandboxes},
     leftovers::leftovers,
     preflight::preview::Preview,
     render::{self, document, moves::Candidate},
-    rules::options::{Options, Verb},
+    rules::{
+        aftermath::{Aftermath, Placed},
+        options::{Options, Verb},
+    },
 };
+
+/// In milliseconds. A StatefulSet creates a pod only after the old one is gone, which is when the run ends.
+const PAUSES: [u64; 4] = [50, 150, 400, 1_000];
 
 /// What the report needs besides the state.
 pub struct After<'a> {
@@ -49,8 +56,8 @@ impl After<'_> {
         let rows = state.node_rows();
         let removed = rows.iter().filter(|n| n.state == NodeState::Deleted);
         let removed: Vec<String> = removed.map(|n| n.name.clone()).collect();
-        let (after, left, failing) = futures::join!(
-            successors(&self.lists, state, patience),
+        let ((after, causes), left, failing) = futures::join!(
+            self.replacements(state, ended.outcome, patience),
             // A server that does not respond must not delay the end.
             tokio::time::timeout(patience, leftovers(&self.lists, &removed, patience / 2)),
             tokio::time::timeout(patience, sandboxes::failing(&self.lists, state.stopping(false))),
@@ -65,7 +72,10 @@ impl After<'_> {
             Format::Wide => render::report::show_moves(ui, &moves),
             Format::Json | Format::Yaml => {
                 let shown = document::of_run(preview, state, ended.outcome, exit, &moves);
-                shown.with_findings(&left).print(ui, options.format)?;
+                shown
+                    .with_findings(&causes)
+                    .with_findings(&left)
+                    .print(ui, options.format)?;
             }
             Format::Name => {
                 let is_done =
@@ -73,20 +83,75 @@ impl After<'_> {
                 for node in rows.iter().filter(|node| is_done(node.state)) {
                     ui.data(&format!("node/{}", node.name));
                 }
-                if ended.outcome == Outcome::Done && left.is_empty() {
+                if ended.outcome == Outcome::Done && left.is_empty() && causes.is_empty() {
                     return Ok(exit);
                 }
             }
         }
+        render::preview::findings(ui, &causes);
         // The step has ended the pods whose end no kubelet confirmed.
         if !(self.has_step && ended.outcome == Outcome::Done && options.allowed.skip_deleted_after > 0) {
-            render::report::show(ui, state, ended.outcome, self.verb, &moves, complete);
+            render::report::show(ui, state, ended.outcome, self.verb, &moves, complete, &causes);
         }
         if !self.has_step {
             render::report::show_way_back(ui, state);
         }
         render::preview::findings(ui, &left);
         Ok(exit)
+    }
+
+    /// The new pods, and why some are missing. A complete run looks closer only at controllers without a sound pod.
+    async fn replacements(
+        &self,
+        state: &State,
+        outcome: Outcome,
+        patience: Duration,
+    ) -> (Option<Vec<Candidate>>, Vec<Finding>) {
+        let evicted = state
+            .departed()
+            .iter()
+            .filter(|gone| !gone.finished && gone.verb.is_some());
+        let owners = evicted.filter_map(|gone| gone.owner.as_ref().zip(gone.pod.namespace.as_deref()));
+        let mut owners: BTreeSet<Placed<'_>> = owners
+            .filter(|(owner, _)| owner.kind != "Job" && !owner.is_daemon_set())
+            .collect();
+        let (listing, end) = (successors(&self.lists, state, patience), Instant::now() + patience);
+        if outcome != Outcome::Done {
+            return futures::join!(listing, self.causes(&owners, state.blocking_budgets(), end));
+        }
+        let Some(pods) = listing.await else {
+            return (None, Vec::new());
+        };
+        // After a step, pods can wait for the uncordon that follows.
+        let sound: BTreeSet<&Uid> = render::moves::owners(&pods, |pod| pod.is_sound || self.has_step);
+        owners.retain(|(owner, _)| !sound.contains(&owner.uid));
+        let causes: Vec<Finding> = self.causes(&owners, Vec::new(), end).await;
+        (Some(pods), causes)
+    }
+
+    async fn causes(&self, owners: &BTreeSet<Placed<'_>>, budgets: Vec<&Budget>, end: Instant) -> Vec<Finding> {
+        let namespaces: BTreeSet<&str> = owners
+            .iter()
+            .map(|(_, namespace)| *namespace)
+            .chain(budgets.iter().map(|budget| budget.namespace.as_str()))
+            .collect();
+        let (mut findings, mut pauses) = (Vec::<Finding>::new(), PAUSES.into_iter());
+        while let Ok(Ok((pods, workloads))) = timeout_at(end, obstacles::read(&self.lists, &namespaces, true)).await {
+            let seen = Aftermath { pods, workloads };
+            findings = budgets
+                .iter()
+                .filter_map(|budget| seen.of_budget(budget))
+                .chain(seen.of_workloads(owners))
+                .collect();
+            let Some(pause) = pauses.next().filter(|_| !seen.is_settled(owners)) else {
+                break;
+            };
+            sleep_until(end.min(Instant::now() + Duration::from_millis(pause))).await;
+        }
+        // A budget and its workload wait for the same pod.
+        let mut named: BTreeSet<Option<String>> = BTreeSet::new();
+        findings.retain(|finding| named.insert(finding.hint.clone()) || finding.id == "workload-down");
+        findings
     }
 }
 

@@ -119,6 +119,8 @@ impl Plan {
         });
         let mut preview = preflight::preview::preview(&facts, &settings);
         preview.findings.extend(gather::gaps(&facts));
+        time.reading(extras::check_admission(connection, &facts, &settings, &mut preview))
+            .await?;
         if settings.options.dry_run != DryRun::None {
             let stopping = facts.on_targets().filter(|pod| pod.deletion.is_some());
             let stopping = stopping.map(|pod| (pod.reference(), pod.node.clone())).collect();
@@ -193,7 +195,14 @@ impl Plan {
     /// What the run destroys, as sentences: local storage, pods without a controller, Jobs.
     pub fn losses(&self) -> Vec<String> {
         let is_loss = |finding: &&Finding| {
-            ["local-data", "no-controller", "daemonset-missing", "job-fails"].contains(&finding.id)
+            [
+                "local-data",
+                "no-controller",
+                "daemonset-missing",
+                "job-fails",
+                "replacement-denied",
+            ]
+            .contains(&finding.id)
         };
         self.findings().iter().filter(is_loss).map(render::sentence).collect()
     }

@@ -156,9 +156,19 @@ pub struct Connection {
     pub agent: Agent,
     warnings: Arc<warnings::Warnings>,
     versions: Arc<served::Versions>,
+    impersonates: bool,
 }
 
+/// An extension of a request whose `Warning:` headers do not concern the user.
+#[derive(Debug, Clone, Copy)]
+pub struct WithoutWarnings;
+
 impl Connection {
+    /// Whether `--as` or the kubeconfig names another user. Then no request can choose its own.
+    pub fn impersonates(&self) -> bool {
+        self.impersonates
+    }
+
     /// Shows a warning once per run. Escapes the text.
     pub fn warn_once(&self, text: &str) {
         self.warnings.say(text);
@@ -230,6 +240,7 @@ async fn open(
     let client = client.map_err(|error| config::explain(&error, &server))?;
     Ok(Connection {
         client,
+        impersonates: choice.user.impersonate.is_some(),
         namespace: choice.namespace.unwrap_or_else(|| "default".to_owned()),
         server,
         context: choice.context,

@@ -139,6 +139,7 @@ impl Session {
         let line = format!("{} {}{}", request.method(), self.server, request.uri());
         let bound = Bound::new(&request, self.limits);
         let managed_fields = request.extensions().get().copied().unwrap_or(self.managed_fields);
+        let shows_warnings: bool = request.extensions().get::<super::WithoutWarnings>().is_none();
         let answer = bound.wait(send_or_repeat(&client, request)).await;
         let took = started.elapsed().as_millis();
         let response = match answer {
@@ -153,7 +154,9 @@ impl Session {
             }
         };
         tracing::debug!("{line} {} in {took} milliseconds", response.status());
-        self.warnings.show(response.headers());
+        if shows_warnings {
+            self.warnings.show(response.headers());
+        }
         if let Some(error) = self.foreign(&response) {
             return Err(error.into());
         }

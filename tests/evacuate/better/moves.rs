@@ -154,6 +154,8 @@ fn b16_a_daemon_set_of_another_group_is_a_controller_like_any_other() {
     node/b16-a drained
     --- stderr
     Warning: ignoring DaemonSet-managed Pods: b16/real-HASH
+    Warning: DaemonSet b16/agents has no pod: its controller has created none yet
+      hint: 'kubectl describe daemonset/agents -n b16' shows more
     b16-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b16-a --uncordon'
     --- exit Some(0)

@@ -149,6 +149,7 @@ fn d01_server_dry_run_of_evictions() {
         [
             "create /api/v1/namespaces/d01/pods/db-0/eviction?dryRun=All 201",
             "create /api/v1/namespaces/d01/pods/db-1/eviction?dryRun=All 201",
+            "create /api/v1/namespaces/d01/pods?&dryRun=All 409",
             "patch /api/v1/nodes/d01-a?&dryRun=All&fieldManager=kubectl-evacuate 200",
         ]
     );
@@ -175,6 +176,7 @@ fn d02_server_dry_run_of_deletions() {
     assert_eq!(
         asked,
         [
+            "create /api/v1/namespaces/d02/pods?&dryRun=All 409",
             "delete /api/v1/namespaces/d02/pods/db-0? 200",
             "delete /api/v1/namespaces/d02/pods/db-1? 200",
             "patch /api/v1/nodes/d02-a?&dryRun=All&fieldManager=kubectl-evacuate 200",

@@ -109,6 +109,7 @@ fn surge_is_refused_for_many_reasons() {
       cause: budget surge-no/shut (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (surge-no/shut-HASH)
       cause: budget surge-no/tolerant (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (surge-no/tolerant-HASH)
       hint: change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
+      hint: no replacement can start first: its volume claim disk can be used on one node only; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage
       hint: resume the rollout: kubectl -n surge-no rollout resume deployment/paused
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
     error: refused to evacuate surge-no-a; nothing was changed
@@ -159,4 +160,37 @@ fn surge_is_refused_where_deployments_cannot_be_listed() {
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
     --- exit Some(3)
     "#);
+}
+
+#[test]
+fn the_first_hint_of_a_refusal_works() {
+    testsupport::needs!(22, "the deletion cost");
+    for id in ["hint-surge", "hint-shut", "hint-disk", "hint-data", "hint-bare"] {
+        let place = Place::new(id);
+        match id {
+            "hint-disk" => needed(
+                &place,
+                "web",
+                Shape::new().volume(disk(&place.ns)),
+                json!({"strategy": {"type": "Recreate"}}),
+            ),
+            "hint-data" => needed(&place, "web", Shape::new().empty_dir(), json!({})),
+            "hint-bare" => drop(place.ns.pod("lone", &Shape::new().on(&place.node))),
+            _ => needed(&place, "web", Shape::new(), json!({})),
+        }
+        place.ns.wait_pods_ready(1);
+        if !["hint-data", "hint-bare"].contains(&id) {
+            super::kit::wait_settled(&place.ns, 1);
+            place.ns.pdb(
+                "web",
+                json!({"minAvailable": if id == "hint-shut" { json!("100%") } else { json!(1) }}),
+            );
+            place.ns.wait_pdb_allows("web", 0);
+        }
+        place
+            .evacuate(&[])
+            .expect(3)
+            .follow(|flags| place.evacuate(&[flags, &["--yes"]].concat()))
+            .expect(0);
+    }
 }

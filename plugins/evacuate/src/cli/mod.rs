@@ -137,8 +137,7 @@ pub struct Cli {
 
     /// Show what would happen, and change nothing
     ///
-    /// "client" only reads the cluster; "server" also asks the API server, by dry run, about each cordon and each
-    /// eviction
+    /// "client" runs the checks; "server" also asks the API server, by dry run, about each cordon and each eviction
     #[arg(
         long,
         value_name = "none|client|server",

@@ -10,7 +10,7 @@ pub struct Switches {
     /// Also evict pods that nothing re-creates; they, or their Job, are saved first
     ///
     /// These are pods without a controller, pods of a DaemonSet that no longer exists, and pods whose Job fails without
-    /// them
+    /// them. Also the last replicas of a workload whose new pods the API server denies; these are not saved
     #[arg(long)]
     pub force: bool,
 

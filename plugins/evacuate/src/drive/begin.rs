@@ -2,7 +2,6 @@
 
 use std::{collections::BTreeSet, rc::Rc};
 
-use futures::{FutureExt as _, future::OptionFuture};
 use k8s_openapi::api::core::v1 as core;
 use kube::{Client, Error, api::Api};
 use upkeep::report::ObjRef;
@@ -20,7 +19,7 @@ use crate::{
         surge::snapshot::Act,
     },
     facts::Pod,
-    gather::{Lists, on_node, workloads::workloads},
+    gather::{Lists, obstacles, on_node},
 };
 
 impl Tasks {
@@ -103,9 +102,8 @@ impl Run {
                 controllers,
             } => {
                 let (lists, namespaces) = (self.lists(), BTreeSet::from([namespace.as_str()]));
-                let known = OptionFuture::from(controllers.then(|| workloads(&lists, &namespaces)));
-                let known = known.map(Option::transpose);
-                let found = futures::try_join!(lists.within::<core::Pod, Pod>(&namespaces), known).ok();
+                let found = obstacles::read(&lists, &namespaces, controllers).await.ok();
+                let found = found.map(|(pods, known)| (pods, controllers.then_some(known)));
                 EventKind::BudgetPods { budget, found }
             }
             Command::Surge { call, deployment, act } => {

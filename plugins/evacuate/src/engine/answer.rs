@@ -64,6 +64,7 @@ impl State {
 
     fn note_admission(&mut self, key: &Key, reply: &Reply) {
         let Some(entry) = self.pods.get_mut(key) else { return };
+        entry.denial = matches!(reply, Reply::Denied(_)).then(|| reply.text());
         entry.admission = match reply {
             _ if reply.is_denial() => Admission::Denied,
             // The server asks webhooks and policies before budgets.

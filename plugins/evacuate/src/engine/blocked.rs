@@ -51,20 +51,20 @@ impl State {
         let name = &budget.name;
         let why = match (&ledger.shut.class, self.settings.options.on_blocked) {
             (Some(Class::Never { why, .. }), OnBlocked::Patient | OnBlocked::Fail) => {
-                let surge = self.surge_words(key, budget);
+                let surge = self.surge_words(key);
                 format!("budget {name} can never allow its eviction: {why}{surge}")
             }
             (Some(Class::Managed { why, .. }), OnBlocked::Fail) => {
                 format!("budget {name} does not allow its eviction now: {why}")
             }
             (Some(Class::Shut { .. } | Class::Stale), OnBlocked::Fail) if !recovering => {
-                let text = budget.needs_has();
+                let text = budget.needs_has() + &ledger.shut.obstacle;
                 format!("budget {name} does not allow its eviction now: it {text}")
             }
             // Between two batches of our own evictions this is normal. Report it only if it lasts.
             (Some(Class::Shut { .. }), _) if recovering && lately(since) => return,
             (Some(class), _) => {
-                let mut text = sentence(budget, class);
+                let mut text = sentence(budget, class) + &ledger.shut.obstacle;
                 if ledger.shut.lacks_room {
                     text += &format!("; a replacement is Pending without a node: {}", pdb::WITHOUT_ROOM);
                 }
@@ -102,7 +102,7 @@ impl State {
     }
 
     /// The hint about `--surge`, for a pod whose budget can never allow its eviction.
-    fn surge_words(&self, key: &Key, budget: &Budget) -> &'static str {
+    fn surge_words(&self, key: &Key) -> &'static str {
         if self.surge_failed(key) {
             return "; its surge was given up";
         }
@@ -114,12 +114,8 @@ impl State {
         {
             return "";
         }
-        // Preflight expected the budget to recover, so it planned no surge.
-        if pdb::is_hopeless(budget) {
-            "; re-run with --surge=force to scale its Deployment up temporarily"
-        } else {
-            "; re-run with --surge to scale its Deployment up temporarily"
-        }
+        // Preflight expected the budget to recover, so it has not checked a surge.
+        "; a second run shows whether a surge can move it"
     }
 
     /// The pods of a blocking budget, freshly listed, and their controllers if requested.
@@ -138,6 +134,7 @@ impl State {
             return;
         };
         ledger.shut.lacks_room = pods.iter().any(|pod| pdb::is_unscheduled(pod, &ledger.budget));
+        ledger.shut.obstacle = pdb::obstacle(&ledger.budget, &pods);
         let known = controllers.as_ref();
         let class = pdb::classify(&ledger.budget, pods.iter(), needed.max(1), ledger.baseline, known);
         // The replicas that the controllers want decide whether it is "never", and show what is missing.
@@ -185,6 +182,17 @@ impl State {
             OnBlocked::Fail => true,
             OnBlocked::Wait | OnBlocked::DeleteAfter(_) => false,
         }
+    }
+
+    /// The budgets for which pods wait.
+    pub fn blocking_budgets(&self) -> Vec<&Budget> {
+        let waiting = self.pods.all().filter(|(_, entry)| entry.denial.is_none());
+        let uids: BTreeSet<&Uid> = waiting
+            .filter_map(|(_, entry)| entry.blocked.as_ref()?.budget.as_ref())
+            .collect();
+        uids.into_iter()
+            .filter_map(|uid| Some(&self.ledgers.get(uid)?.budget))
+            .collect()
     }
 
     pub(super) fn budget_news(&mut self, budget: &Budget) {

@@ -58,6 +58,8 @@ pub struct Shut {
     pub class: Option<pdb::Class>,
     /// Whether one of its pods has no node.
     pub lacks_room: bool,
+    /// See `pdb::obstacle`.
+    pub obstacle: String,
     /// When one eviction is tried although the budget seems to allow none: a guard against stale news.
     pub probe_at: Option<Millis>,
     /// Failed tries since the last accepted eviction.

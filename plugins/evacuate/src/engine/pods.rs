@@ -123,6 +123,8 @@ pub struct Entry {
     pub tries: u32,
     pub blocked: Option<Blocked>,
     pub admission: Admission,
+    /// The answer of a webhook or policy, if that has stopped its last eviction.
+    pub denial: Option<String>,
     /// How many reminders were printed about it.
     pub reminders: u32,
     /// The last message about it.

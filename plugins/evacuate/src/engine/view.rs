@@ -192,7 +192,10 @@ impl State {
     pub(super) fn row(&self, key: &Key, entry: &Entry) -> PodRow {
         let told = entry.told.as_deref();
         let (state, reason) = match (&entry.progress, &entry.blocked) {
-            (Progress::Planned | Progress::Waiting { .. }, Some(blocked)) => (PodState::Blocked, blocked.text.clone()),
+            (Progress::Planned | Progress::Waiting { .. }, Some(blocked)) => (
+                PodState::Blocked,
+                entry.denial.as_ref().unwrap_or(&blocked.text).clone(),
+            ),
             (Progress::Waiting { .. }, None) => (PodState::Retrying, told.unwrap_or_default().into()),
             // Not "Pending": that is a phase of a pod.
             (Progress::Planned, None) if self.paused_until > self.now => {
@@ -205,7 +208,7 @@ impl State {
             ),
             (Progress::InFlight, _) => match entry.verb {
                 Some(Verb::Delete) => (PodState::Deleting, String::new()),
-                _ => (PodState::Evicting, String::new()),
+                _ => (PodState::Evicting, entry.denial.clone().unwrap_or_default()),
             },
             (Progress::Unknown, _) => (PodState::Checking, told.unwrap_or("the response was lost").into()),
             (Progress::Surging { .. }, _) => (PodState::Surging, self.surge_reason(key)),

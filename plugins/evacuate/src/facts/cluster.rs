@@ -12,7 +12,7 @@ use upkeep::{
     report::{ObjRef, Seen},
 };
 
-use super::{Budget, Claim, Jobs, Node, Pod, Scaling, Services, Uid, Webhook, Workloads, surge::MARK};
+use super::{Budget, Claim, Jobs, Node, Pod, Scaling, Services, Template, Uid, Webhook, Workloads, surge::MARK};
 
 /// An object of which only the metadata was read.
 #[derive(Debug, Clone)]
@@ -131,6 +131,8 @@ pub struct Facts {
     /// UIDs of controllers by kind (ReplicaSet, StatefulSet, Job, ReplicationController), for the kinds that own pods
     /// on the nodes to be drained.
     pub controllers: BTreeMap<&'static str, Seen<BTreeSet<Uid>>>,
+    /// Of the controllers in [`Facts::last_replicas`], by UID.
+    pub templates: BTreeMap<Uid, Template>,
     /// Controllers of pods whose budgets allow no disruption now.
     pub workloads: Workloads,
     /// Jobs in the namespaces of Job pods on the nodes to be drained.
@@ -178,6 +180,17 @@ impl Facts {
     pub fn on_targets(&self) -> impl Iterator<Item = &Pod> {
         let targets: BTreeSet<&str> = self.targets.iter().map(|node| node.name.as_str()).collect();
         self.pods.iter().filter(move |pod| targets.contains(pod.node.as_str()))
+    }
+
+    /// The Ready pods of each controller that has none besides those that leave, by its UID. Empty if other nodes are unread.
+    pub fn last_replicas(&self, leaves: impl Fn(&Pod) -> bool) -> BTreeMap<&Uid, Vec<&Pod>> {
+        let mut all: BTreeMap<&Uid, Vec<&Pod>> = BTreeMap::new();
+        let ready = self.pods.iter().filter(|pod| pod.ready && pod.is_living());
+        for (pod, owner) in ready.filter_map(|pod| Some((pod, pod.owner.as_ref()?))) {
+            all.entry(&owner.uid).or_default().push(pod);
+        }
+        all.retain(|_, pods| self.elsewhere.known().is_some() && pods.iter().all(|pod| leaves(pod)));
+        all
     }
 
     /// Whether `--pod-selector` selects the pod.

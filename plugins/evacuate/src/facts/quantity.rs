@@ -58,7 +58,7 @@ impl Resources {
 }
 
 /// Parses a Kubernetes quantity into milli-units, rounded up as the scheduler does.
-fn milli(text: &str) -> Option<Milli> {
+pub fn milli(text: &str) -> Option<Milli> {
     let split = text
         .find(|c: char| !(c.is_ascii_digit() || matches!(c, '.' | '+' | '-')))
         .unwrap_or(text.len());

@@ -76,6 +76,10 @@ impl Workloads {
         self.by_uid.values()
     }
 
+    pub fn all_mut(&mut self) -> impl Iterator<Item = &mut Workload> {
+        self.by_uid.values_mut()
+    }
+
     pub fn get(&self, owner: &Owner) -> Option<&Workload> {
         self.by_uid.get(&owner.uid)
     }

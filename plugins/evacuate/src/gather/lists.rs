@@ -178,12 +178,23 @@ impl Lists {
     where
         K: Listed + Resource<Scope = NamespaceResourceScope>,
     {
+        self.matching::<K, T>(namespaces, ListParams::default()).await
+    }
+
+    /// Like [`Lists::within`], with a selector.
+    ///
+    /// # Errors
+    /// The server's.
+    pub async fn matching<K, T: From<K>>(&self, namespaces: &BTreeSet<&str>, params: ListParams) -> kube::Result<Vec<T>>
+    where
+        K: Listed + Resource<Scope = NamespaceResourceScope>,
+    {
         if namespaces.len() > FEW {
-            return self.all::<K, T>(ListParams::default()).await;
+            return self.all::<K, T>(params).await;
         }
         let each = namespaces.iter().map(|namespace| {
-            let api = Api::<Item<K>>::namespaced(self.client(), namespace);
-            async move { self.read(&api, ListParams::default(), T::from).await }
+            let (api, params) = (Api::<Item<K>>::namespaced(self.client(), namespace), params.clone());
+            async move { self.read(&api, params, T::from).await }
         });
         Ok(try_join_all(each).await?.into_iter().flatten().collect())
     }

@@ -3,9 +3,11 @@
 //! If required objects cannot be read, the run fails here. Optional ones become `Seen::Unknown`, with a warning.
 
 pub mod access;
+pub mod admission;
 mod details;
 mod lists;
 pub mod locks;
+pub mod obstacles;
 mod owners;
 pub mod sandboxes;
 mod services;
@@ -84,10 +86,11 @@ pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -
     facts.selected = selected(&lists, options, &facts.targets).await?;
     facts.services.endpoints = endpoints?;
     services::complete(&lists, &mut facts).await?;
-    let kinds = owners::kinds(&facts);
+    let wanted = owners::Wanted::of(&facts);
     let details = details::complete(&lists, &mut facts, options.delete);
-    let ((), (daemon_sets, controllers)) = try_join(details, owners::owners(&lists, &kinds)).await?;
-    (facts.daemon_sets, facts.controllers) = (daemon_sets, controllers);
+    let ((), owners) = try_join(details, wanted.read(&lists)).await?;
+    (facts.daemon_sets, facts.controllers, facts.templates) =
+        (owners.daemon_sets, owners.controllers, owners.templates);
     unreachable::complete(&lists, &mut facts).await?;
     workloads::complete(&lists, &mut facts).await?;
     if options.delete || facts.silence.is_some() {
@@ -96,7 +99,11 @@ pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -
     // An earlier run with --surge may have left it unfinished, whatever the options of this run. A run on another node
     // may have scaled a Deployment that also has pods here.
     let mut earlier = facts.targets.iter().filter_map(Node::evacuation);
-    if options.surge != SurgeMode::Off || earlier.any(|run| run.surge) || !facts.marked().is_empty() {
+    if options.surge != SurgeMode::Off
+        || earlier.any(|run| run.surge)
+        || !facts.marked().is_empty()
+        || surge::may_be_advised(&facts)
+    {
         facts.scaling = Some(surge::scaling(&lists, &facts, &claims, locks).await?);
     }
     facts.partial = lists.partial();

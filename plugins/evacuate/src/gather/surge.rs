@@ -24,6 +24,16 @@ use crate::facts::{
     surge::{Record, Recorded, SURGE},
 };
 
+/// Whether a hint can be about `--surge`. It needs the same facts as the surge itself.
+pub fn may_be_advised(facts: &Facts) -> bool {
+    let is_held = |pod: &Pod| {
+        pod.owner.as_ref().is_some_and(|owner| owner.kind == "ReplicaSet")
+            && facts.budgets_of(pod).any(|budget| budget.allowed <= 0)
+    };
+    let mut backends = facts.webhooks.items().iter().map(|hook| hook.backends.items());
+    facts.on_targets().any(is_held) || backends.any(|nodes| matches!(nodes, [only] if facts.is_target(only)))
+}
+
 /// # Errors
 /// All but a missing permission.
 pub async fn scaling(lists: &Lists, facts: &Facts, claims: &Claims, locks: &Locks) -> Result<Scaling> {

@@ -9,7 +9,7 @@ use k8s_openapi::api::{
 };
 use upkeep::report::Seen;
 
-use super::{Lists, lists::optional};
+use super::{Lists, lists::optional, obstacles::Reports};
 use crate::facts::{Facts, Workload, Workloads};
 
 /// Adds the controllers in the namespaces of pods whose budget allows no disruption now, or that several budgets match.
@@ -26,7 +26,10 @@ pub async fn complete(lists: &Lists, facts: &mut Facts) -> upkeep::Result<()> {
     if namespaces.is_empty() {
         return Ok(());
     }
-    facts.workloads = workloads(lists, &namespaces).await.map_err(|e| lists.explain(&e))?;
+    let mut found: Workloads = workloads(lists, &namespaces).await.map_err(|e| lists.explain(&e))?;
+    let reports = Reports::read(lists, &namespaces, &facts.pods, &found).await;
+    reports.add_to(&mut facts.pods, &mut found);
+    facts.workloads = found;
     Ok(())
 }
 

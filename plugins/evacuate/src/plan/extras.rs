@@ -1,10 +1,11 @@
-//! What `--velero` and the work on machines add to a plan.
+//! What admission, `--velero` and the work on machines add to a plan.
 
 use std::collections::BTreeSet;
 
 use upkeep::{
     Error, Result,
     args::DryRun,
+    client::Connection,
     report::{Finding, Severity},
     ui::Ui,
     velero::VeleroArgs,
@@ -13,9 +14,36 @@ use upkeep::{
 use super::Plan;
 use crate::{
     confirm,
+    facts::Facts,
+    gather::admission::denials,
+    preflight::{admission::last_replicas, preview::Preview},
     render::{self, document},
+    rules::options::Settings,
     time::BACKUP,
 };
+
+/// Only the preview knows which workloads lose their last replicas.
+pub(super) async fn check_admission(
+    connection: &Connection,
+    facts: &Facts,
+    settings: &Settings,
+    preview: &mut Preview,
+) -> Result<()> {
+    let workloads = last_replicas(facts, preview);
+    let answers = denials(
+        connection,
+        workloads.iter().map(|last| (last.namespace, last.template)).collect(),
+    )
+    .await;
+    for (last, denial) in workloads
+        .iter()
+        .zip(answers)
+        .filter_map(|(last, answer)| Some((last, answer?)))
+    {
+        last.judge(denial, facts, settings, preview);
+    }
+    Ok(())
+}
 
 impl Plan {
     /// Drops findings whose cause the caller handles itself, and returns the warnings that are left.

@@ -1,5 +1,6 @@
 //! Decides what a run will do, before the first change.
 
+pub mod admission;
 pub mod backends;
 pub mod budgets;
 pub mod capacity;

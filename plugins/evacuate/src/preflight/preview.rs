@@ -129,18 +129,19 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         None => surge::surges(facts, &asked_to_go, options.surge, options.on_blocked),
     };
     findings.extend(surges.findings);
+    let advice = surge::Advice::new(facts, &asked_to_go, settings);
     let surging: BTreeSet<Uid> = surges.pods.keys().cloned().collect();
     let evicted: Vec<&Pod> = asked_to_go.into_iter().filter(|p| !surging.contains(&p.uid)).collect();
     // Without the pods of other nodes, what a budget allows cannot be calculated: only the server's responses tell.
     let mut consent = match facts.counted_budgets() {
-        Some(_) if settings.verb != Verb::Delete => budgets::consent(facts, &evicted, options),
+        Some(_) if settings.verb != Verb::Delete => budgets::consent(facts, &evicted, options, &advice),
         _ => budgets::Consent::default(),
     };
     let mut fits = capacity::place(facts, &moved, &surging);
     consent.check_room(facts, &evicted, &fits, options.on_blocked);
     findings.extend(consent.findings);
     findings.extend(no_room(&moved, &fits));
-    let backends = backends::backends(facts, settings, &needs, &fits, &surging);
+    let backends = backends::backends(facts, settings, &needs, &fits, &surging, &advice);
     findings.extend(backends.findings);
     findings.extend(backends::down(facts, &moved));
     findings.extend(facts.claimed.iter().map(claimed));

@@ -14,6 +14,8 @@ pub struct Candidate {
     uid: Uid,
     owner: Option<Uid>,
     going: bool,
+    /// Whether it runs, or nothing says that it will not. The report itself counts those without a node.
+    pub is_sound: bool,
     successor: Successor,
 }
 
@@ -21,6 +23,7 @@ impl From<core::Pod> for Candidate {
     fn from(object: core::Pod) -> Self {
         let pod = Pod::from(object);
         Self {
+            is_sound: pod.is_living() && (pod.ready || pod.node.is_empty() || pod.obstacle.is_none()),
             uid: pod.uid,
             owner: pod.owner.map(|owner| owner.uid),
             going: pod.deletion.is_some(),
@@ -31,6 +34,14 @@ impl From<core::Pod> for Candidate {
             },
         }
     }
+}
+
+/// The UIDs of the controllers that have such a pod.
+pub fn owners(pods: &[Candidate], counts: impl Fn(&Candidate) -> bool) -> BTreeSet<&Uid> {
+    pods.iter()
+        .filter(|pod| !pod.going && counts(pod))
+        .filter_map(|pod| pod.owner.as_ref())
+        .collect()
 }
 
 /// A pod that left, and its replacement.

@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use upkeep::ui::{Ui, command, escape, plural};
+use upkeep::{
+    report::Finding,
+    ui::{Ui, command, escape, plural},
+};
 
 use super::{moves::Move, short};
 use crate::{
@@ -26,8 +29,16 @@ pub fn show_moves(ui: &Ui, moves: &[Move<'_>]) {
 }
 
 /// Prints the report to stderr. If `verb`, that of the run, is to evict, it counts pods that were deleted instead.
-/// `complete`: the replacements could be read.
-pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<'_>], complete: bool) {
+/// `complete`: the replacements could be read. `causes` stand above it.
+pub fn show(
+    ui: &Ui,
+    state: &State,
+    outcome: Outcome,
+    verb: Verb,
+    moves: &[Move<'_>],
+    complete: bool,
+    causes: &[Finding],
+) {
     let styles = ui.styles();
     for node in state.node_rows() {
         let took = match (node.began, node.ended) {
@@ -94,7 +105,14 @@ pub fn show(ui: &Ui, state: &State, outcome: Outcome, verb: Verb, moves: &[Move<
                 true => commands::restore(&name),
                 false => commands::uncordon(&name),
             };
-            ui.hint(&format!("it {how}; re-run to continue, or '{back}' to restore it"));
+            let first: &str = if causes.is_empty() {
+                ""
+            } else {
+                "fix the cause above and "
+            };
+            ui.hint(&format!(
+                "it {how}; {first}re-run to continue, or '{back}' to restore it"
+            ));
         }
     }
     for deployment in state.surging() {

@@ -1,5 +1,6 @@
 //! Rules and options that several modules use.
 
+pub mod aftermath;
 pub mod commands;
 pub mod filters;
 pub mod host;

@@ -1,5 +1,6 @@
 //! The fields of a pod that the rules need.
 
+mod obstacle;
 mod requests;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
@@ -165,6 +166,8 @@ pub struct Pod {
     pub phase: Phase,
     /// The Ready condition.
     pub ready: bool,
+    /// Why it is not Ready: `cannot pull the image web:2 (ImagePullBackOff)`.
+    pub obstacle: Option<String>,
     /// `spec.terminationGracePeriodSeconds`.
     pub grace: i64,
     /// `spec.priority`.
@@ -287,6 +290,7 @@ impl From<api::Pod> for Pod {
                 .iter()
                 .flatten()
                 .any(|c| c.type_ == "Ready" && c.status == "True"),
+            obstacle: obstacle::of(&status),
             grace: spec.termination_grace_period_seconds.unwrap_or(30),
             priority: spec.priority.unwrap_or(0),
             empty_dir: is_unread || volumes.iter().any(|v| v.empty_dir.is_some()),

@@ -14,14 +14,11 @@ use upkeep::{
 };
 
 pub use self::needs::{Need, down, needs};
-use super::{capacity::Fit, critical::is_dns};
+use super::{capacity::Fit, critical::is_dns, surge::Advice};
 use crate::{
     engine::backends::{First, Order},
     facts::{Facts, Pod, Review, Uid},
-    rules::{
-        operators::may_surge,
-        options::{Settings, SurgeMode, Verb},
-    },
+    rules::{operators::may_surge, options::Settings},
 };
 
 /// So many webhooks and APIs of the same pods are named.
@@ -49,6 +46,7 @@ pub fn backends(
     needs: &[Need<'_>],
     fits: &BTreeMap<Uid, Fit>,
     surging: &BTreeSet<Uid>,
+    advice: &Advice,
 ) -> Backends {
     let mut all = Backends::default();
     let is_replaced = |pod: &&Pod| !matches!(fits.get(&pod.uid), Some(Fit::NotReplaced { .. }));
@@ -65,7 +63,7 @@ pub fn backends(
             (
                 Severity::Refusal,
                 format!(", which cannot come back: {why}"),
-                way_out(facts, settings, need, has_room),
+                way_out(facts, advice, need, has_room),
             )
         };
         let own: Match = need.admits_itself(facts);
@@ -126,7 +124,7 @@ pub fn backends(
 }
 
 /// How a backend on another node comes about.
-fn way_out(facts: &Facts, settings: &Settings, need: &Need<'_>, has_room: bool) -> String {
+fn way_out(facts: &Facts, advice: &Advice, need: &Need<'_>, has_room: bool) -> String {
     let pod: &Pod = need.pods[0];
     if !has_room {
         return "make room on another node, or set failurePolicy of the webhook to Ignore until this node is back"
@@ -140,11 +138,8 @@ fn way_out(facts: &Facts, settings: &Settings, need: &Need<'_>, has_room: bool) 
         format!("--surge needs Kubernetes {}: {by_hand}", Feature::DeletionCost.since())
     } else if !may_surge(pod, &facts.workloads) {
         format!("--surge moves only Deployments: {by_hand}")
-    } else if settings.options.surge == SurgeMode::Off
-        && settings.verb == Verb::Evict
-        && settings.rules.chosen.is_none()
-    {
-        "re-run with --surge to start the replacement first".into()
+    } else if let Some(flag) = advice.flag(&need.pods) {
+        format!("re-run with {flag} to start the replacement first")
     } else {
         by_hand
     }

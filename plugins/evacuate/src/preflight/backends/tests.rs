@@ -123,8 +123,8 @@ fn apis_and_dns_move_first_but_not_a_tenant_with_the_labels_of_dns() {
 }
 
 #[test]
-fn the_hint_proposes_a_surge_only_where_it_works() {
-    for (minor, wanted) in [(21, "--surge needs Kubernetes 1.22: run"), (22, "re-run with --surge")] {
+fn an_old_server_or_an_unread_deployment_gets_no_hint_to_surge() {
+    for (minor, wanted) in [(21, "--surge needs Kubernetes 1.22: run"), (22, "run 'kubectl cordon")] {
         let facts = Facts {
             release: Some(Minor::of(1, minor)),
             ..guarded(on(&["t"], &json!({})), json!({}))

@@ -10,10 +10,10 @@ use super::severity;
 use crate::{
     engine::human,
     facts::{Budget, Facts, Pod, Unhealthy},
-    preflight::pinned::pinned,
+    preflight::{pinned::pinned, surge::Advice},
     rules::{
-        operators::{Operator, may_surge},
-        options::{OnBlocked, Options, SurgeMode},
+        operators::Operator,
+        options::{OnBlocked, Options},
         pdb::{self, Class, Cure},
     },
 };
@@ -38,6 +38,7 @@ pub struct BudgetPods<'a> {
     pub budget: &'a Budget,
     pub pods: &'a [&'a Pod],
     pub options: &'a Options,
+    pub advice: &'a Advice,
 }
 
 impl BudgetPods<'_> {
@@ -75,7 +76,7 @@ impl BudgetPods<'_> {
                 format!(
                     "{name} does not allow the eviction of {what} now: it {}{}",
                     budget.needs_has(),
-                    pdb::held(holders, short)
+                    pdb::held(holders, short) + &pdb::obstacle(budget, &self.facts.pods)
                 ),
                 Some(self.shut_hint()),
             ),
@@ -122,7 +123,12 @@ impl BudgetPods<'_> {
         let on_blocked = self.options.on_blocked;
         let gives_up = matches!(on_blocked, OnBlocked::Patient | OnBlocked::Fail);
         // If only a certain change helps, a surge does not.
-        let surge = self.surge().filter(|_| !matches!(cure, Cure::Words(_)));
+        let surge = self.advice.flag(self.pods).filter(|_| !matches!(cure, Cure::Words(_)));
+        if let (Cure::MorePods, true, Some(why)) = (cure, gives_up, self.advice.why_single(self.pods)) {
+            return format!(
+                "no replacement can start first: {why}; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage"
+            );
+        }
         let cure = match cure {
             Cure::MorePods if gives_up => "run more replicas, change the budget",
             Cure::MorePods => "run more replicas or change the budget",
@@ -144,19 +150,6 @@ impl BudgetPods<'_> {
             Some(surge) => format!("re-run with {surge} to scale Deployments up temporarily; {or} {hint}"),
             None => hint,
         }
-    }
-
-    /// The `--surge` that moves the pods without an eviction. A pod that is pinned to its node has no other node to run on.
-    fn surge(&self) -> Option<&'static str> {
-        let movable = |pod: &&Pod| may_surge(pod, &self.facts.workloads) && pinned(pod, &self.facts.volumes).is_none();
-        let may = self.options.surge == SurgeMode::Off
-            && !Feature::DeletionCost.is_missing(self.facts.release)
-            && self.pods.iter().any(movable);
-        // "maxUnavailable 0" and "100%" allow no eviction however many pods run.
-        may.then_some(match pdb::is_hopeless(self.budget) {
-            true => "--surge=force",
-            false => "--surge",
-        })
     }
 
     fn shut_hint(&self) -> String {

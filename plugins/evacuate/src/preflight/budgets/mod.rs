@@ -14,6 +14,7 @@ use upkeep::{
 };
 
 use self::finding::{BudgetPods, waits_for};
+use super::surge::Advice;
 use crate::{
     facts::{Budget, Facts, Pod, Uid},
     rules::{
@@ -61,7 +62,7 @@ pub struct Consent {
 }
 
 /// Plans over all nodes of the run together.
-pub fn consent(facts: &Facts, planned: &[&Pod], options: &Options) -> Consent {
+pub fn consent(facts: &Facts, planned: &[&Pod], options: &Options, advice: &Advice) -> Consent {
     let mut consent = Consent::default();
     let mut needing = BTreeMap::<&str, (&Budget, Vec<&Pod>)>::new();
     for pod in planned.iter().filter(|p| !p.ignores_budgets()) {
@@ -94,6 +95,7 @@ pub fn consent(facts: &Facts, planned: &[&Pod], options: &Options) -> Consent {
             budget,
             pods: &pods,
             options,
+            advice,
         };
         consent.findings.extend(case.finding(&class));
         consent.budgets.push(BudgetPlan {

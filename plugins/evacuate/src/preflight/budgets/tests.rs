@@ -39,7 +39,7 @@ fn consent(budgets: &[Budget], pods: &[Pod], planned: &[&Pod], on_blocked: OnBlo
         on_blocked,
         ..Options::default()
     };
-    super::consent(&facts, planned, &options)
+    super::consent(&facts, planned, &options, &Advice::default())
 }
 
 fn class(spec: serde_json::Value, allowed: i32, ready: &[bool]) -> Class {

@@ -57,7 +57,7 @@ pub const CHECKS: [Check; 10] = [
     tolerations,
     autoscaler,
     quota,
-    room_and_budget,
+    room,
 ];
 
 fn another_run(case: &DeploymentPods) -> Option<String> {
@@ -101,7 +101,7 @@ pub fn way(case: &DeploymentPods) -> Option<String> {
     Some(format!("{before}: {command}"))
 }
 
-fn volumes(case: &DeploymentPods) -> Option<String> {
+pub fn volumes(case: &DeploymentPods) -> Option<String> {
     let claims = case.pods.iter().flat_map(|pod| &pod.claims);
     let mut claims = claims.filter(|claim| !claim.ephemeral);
     let Seen::Known(shared) = &case.scaling.shared_claims else {
@@ -173,17 +173,22 @@ fn quota(case: &DeploymentPods) -> Option<String> {
     short.next()
 }
 
-fn room_and_budget(case: &DeploymentPods) -> Option<String> {
+fn room(case: &DeploymentPods) -> Option<String> {
     if case.unfinished().is_some() {
         return None;
     }
     let mut fits = case.pods.iter().filter_map(|p| case.fits.get(&p.uid));
-    if let Some(why) = fits.find_map(Fit::impossible) {
-        return Some(format!(
-            "no other node can run a replacement while the old pod runs: {why}"
-        ));
-    }
-    let shut = case.shut_budgets().next().filter(|_| !case.force)?;
+    let why = fits.find_map(Fit::impossible)?;
+    Some(format!(
+        "no other node can run a replacement while the old pod runs: {why}"
+    ))
+}
+
+pub fn budget(case: &DeploymentPods) -> Option<String> {
+    let shut = case
+        .shut_budgets()
+        .next()
+        .filter(|_| !case.force && case.unfinished().is_none())?;
     Some(format!(
         "budget {} ({}) allows no eviction even with more pods; re-run with --surge=force to bypass it",
         shut.name,

@@ -1,5 +1,6 @@
 //! Pods of Deployments whose budget can never allow an eviction: which of them a surge can move, and why not the others.
 
+mod advice;
 mod checks;
 #[cfg(test)]
 mod tests;
@@ -12,7 +13,8 @@ use upkeep::{
     ui::plural,
 };
 
-use self::checks::{CHECKS, DeploymentPods, way};
+pub use self::advice::Advice;
+use self::checks::{CHECKS, DeploymentPods, budget, volumes, way};
 use super::{backends, capacity};
 use crate::{
     engine::surge::Planned,
@@ -34,6 +36,8 @@ pub struct Surges {
     pub findings: Vec<Finding>,
     /// Budgets that can never allow an eviction and are bypassed.
     pub forced: Vec<ObjRef>,
+    /// Pods beside which no replica can run on another node, with the reason.
+    pub single: BTreeMap<Uid, String>,
 }
 
 /// Why `--surge` cannot work in this run.
@@ -109,7 +113,14 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
             fits: &fits,
             force: mode == SurgeMode::Force,
         };
-        let reasons: Vec<String> = CHECKS.iter().filter_map(|check| check(&case)).collect();
+        let mut reasons: Vec<String> = CHECKS.iter().filter_map(|check| check(&case)).collect();
+        // This one names a flag, which helps against no other.
+        reasons.extend(budget(&case).filter(|_| reasons.is_empty()));
+        if let Some(why) = volumes(&case) {
+            surges
+                .single
+                .extend(case.pods.iter().map(|pod| (pod.uid.clone(), why.clone())));
+        }
         if reasons.is_empty() {
             surges.add(&case);
         } else {

@@ -154,6 +154,16 @@ pub fn held(holders: &[ObjRef], short: &[Short]) -> String {
     parts.iter().map(|part| format!("; {part}")).collect()
 }
 
+/// `; web-1 cannot pull the image web:2 (ImagePullBackOff)`, for the first of its pods that says why it is not Ready.
+pub fn obstacle(budget: &Budget, pods: &[Pod]) -> String {
+    let mut unready = pods
+        .iter()
+        .filter(|pod| pod.is_living() && !pod.ready && budget.matches(pod));
+    unready
+        .find_map(|pod| Some(format!("; {} {}", pod.name, pod.obstacle.as_ref()?)))
+        .unwrap_or_default()
+}
+
 /// Whether the budget would allow an eviction with `extra` more pods than now, if all of them were healthy.
 pub fn opens_with<'a>(budget: &Budget, all: impl Iterator<Item = &'a Pod>, extra: usize) -> bool {
     let living = all.filter(|p| p.is_living() && budget.matches(p));

@@ -179,10 +179,19 @@ fn main() {
         title,
         nodes,
         pods,
+        workloads: 1,
         budget,
         in_flight: if budget.is_some() { 11 } else { floor::IN_FLIGHT },
     };
     bench("110", load("110 pods x 2 s", 1, 110, None), &all);
+    bench(
+        "workloads",
+        Load {
+            workloads: 110,
+            ..load("110 Deployments of 1 pod x 2 s", 1, 110, None)
+        },
+        &all,
+    );
     bench("500", load("500 pods x 2 s", 1, 500, None), &all);
     bench(
         "budget",

@@ -40,6 +40,8 @@ pub struct Load {
     pub title: &'static str,
     pub nodes: u32,
     pub pods: u32,
+    /// The Deployments on each node, which share its pods.
+    pub workloads: u32,
     pub budget: Option<&'static str>,
     /// The parallel requests of the loop on each node. With a budget, the number of evictions that it allows.
     pub in_flight: usize,
@@ -81,14 +83,16 @@ impl<'a> Round<'a> {
         let nodes: Vec<String> = (0..load.nodes).map(|i| size(i.to_string(), load.pods + 10)).collect();
         for (i, node) in nodes.iter().enumerate() {
             let shape = Shape::new().stops_in("2s").grace(30).prefers(node);
-            namespace.deployment(&format!("web-{i}"), load.pods, &shape);
+            for part in 0..load.workloads {
+                namespace.deployment(&format!("web-{i}-{part}"), load.pods / load.workloads, &shape);
+            }
         }
         let total = u64::from(load.nodes * load.pods);
         wait_for(format!("{total} pods"), PATIENCE, || {
             (replicas(&namespace, "readyReplicas") >= total).then_some(())
         });
         if let Some(budget) = load.budget {
-            let selector = json!({"matchLabels": {"app": "web-0"}});
+            let selector = json!({"matchLabels": {"app": "web-0-0"}});
             namespace.pdb("web", json!({"maxUnavailable": budget, "selector": selector}));
         }
         // Created last, so that no pod starts there.

@@ -1,0 +1,145 @@
+//! After a run: the workloads that it has left without a pod, and why replacements are not Ready.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use upkeep::{report::Finding, ui::command_on};
+
+use crate::facts::{Budget, Owner, Pod, Uid, Workload, Workloads};
+
+/// A controller, and its namespace.
+pub type Placed<'a> = (&'a Owner, &'a str);
+
+pub struct Aftermath {
+    pub pods: Vec<Pod>,
+    pub workloads: Workloads,
+}
+
+/// Why a workload lacks a Ready pod, and where to read more.
+struct Reason {
+    text: String,
+    hint: String,
+}
+
+impl Reason {
+    fn of_pod(pod: &Pod) -> Option<Self> {
+        let obstacle: &String = pod.obstacle.as_ref().filter(|_| pod.is_living() && !pod.ready)?;
+        Some(Self {
+            text: format!("pod {} {obstacle}", pod.name),
+            hint: describe("pod", &pod.name, &pod.namespace),
+        })
+    }
+
+    fn of_workload(workload: &Workload) -> Option<Self> {
+        let text: String = format!("{} cannot create one: {}", workload.title(), workload.failure.as_ref()?);
+        Some(Self {
+            text,
+            hint: describe(workload.kind, &workload.name, &workload.namespace),
+        })
+    }
+
+    fn explaining(self, id: &'static str, effect: &str) -> Finding {
+        Finding::warning(id, format!("{effect}: {}", self.text)).hint(self.hint)
+    }
+}
+
+fn describe(kind: &str, name: &str, namespace: &str) -> String {
+    format!(
+        "'{}' shows more",
+        command_on(
+            "kubectl describe",
+            &kind.to_ascii_lowercase(),
+            name,
+            Some(namespace),
+            &[]
+        )
+    )
+}
+
+impl Aftermath {
+    /// A Deployment counts for all its ReplicaSets.
+    fn top<'a>(&'a self, owner: &'a Owner) -> &'a Owner {
+        self.workloads
+            .chain(owner)
+            .nth(1)
+            .filter(|above| above.kind == "Deployment")
+            .unwrap_or(owner)
+    }
+
+    /// The living pods of those that still want one.
+    fn pods_of<'a>(&'a self, owners: &BTreeSet<Placed<'a>>) -> Vec<(Placed<'a>, Vec<&'a Pod>)> {
+        let wants_pods = |owner: &Owner| match self.workloads.get(self.top(owner)) {
+            Some(workload) => workload.replicas > Some(0),
+            None => !self.workloads.is_missing(owner),
+        };
+        let wanted = owners.iter().filter(|(owner, _)| wants_pods(owner));
+        let mut all: BTreeMap<&Uid, (Placed<'a>, Vec<&Pod>)> = wanted
+            .map(|placed| (&self.top(placed.0).uid, (*placed, Vec::new())))
+            .collect();
+        for pod in self.pods.iter().filter(|pod| pod.is_living()) {
+            if let Some((_, pods)) = pod.owner.as_ref().and_then(|owner| all.get_mut(&self.top(owner).uid)) {
+                pods.push(pod);
+            }
+        }
+        let mut all: Vec<(Placed<'a>, Vec<&Pod>)> = all.into_values().collect();
+        all.sort_by_key(|(placed, _)| *placed);
+        all
+    }
+
+    /// Whether each of these controllers of Kubernetes has created a pod, or has said why not.
+    pub fn is_settled(&self, owners: &BTreeSet<Placed<'_>>) -> bool {
+        self.pods_of(owners).iter().all(|((owner, _), pods)| {
+            !pods.is_empty()
+                || self
+                    .workloads
+                    .get(owner)
+                    .is_none_or(|workload| workload.failure.is_some())
+        })
+    }
+
+    /// A pod that only starts is no finding.
+    pub fn of_workloads(&self, owners: &BTreeSet<Placed<'_>>) -> Vec<Finding> {
+        let each = self
+            .pods_of(owners)
+            .into_iter()
+            .filter_map(|((owner, namespace), pods)| {
+                let title: String = format!("{} {namespace}/{}", self.top(owner).kind, self.top(owner).name);
+                let reason: Option<Reason> = pods
+                    .iter()
+                    .find_map(|pod| Reason::of_pod(pod))
+                    .or_else(|| Reason::of_workload(self.workloads.get(owner)?));
+                if pods.is_empty() {
+                    let silent = || Reason {
+                        text: "its controller has created none yet".to_owned(),
+                        hint: describe(&owner.kind, &owner.name, namespace),
+                    };
+                    return Some(
+                        reason
+                            .unwrap_or_else(silent)
+                            .explaining("workload-down", &format!("{title} has no pod")),
+                    );
+                }
+                Some(match pods.iter().any(|pod| pod.ready) {
+                    true => reason?.explaining("replacement-stuck", &format!("{title} lacks a Ready pod")),
+                    false => reason?.explaining("workload-down", &format!("{title} has no Ready pod")),
+                })
+            });
+        each.collect()
+    }
+
+    pub fn of_budget(&self, budget: &Budget) -> Option<Finding> {
+        let mut creators = self
+            .workloads
+            .all()
+            .filter(|workload| workload.kind != "Deployment" && budget.covers(workload));
+        let reason: Reason = self
+            .pods
+            .iter()
+            .filter(|pod| budget.matches(pod))
+            .find_map(Reason::of_pod)
+            .or_else(|| creators.find_map(Reason::of_workload))?;
+        Some(reason.explaining(
+            "replacement-stuck",
+            &format!("budget {}/{} waits for a Ready pod", budget.namespace, budget.name),
+        ))
+    }
+}
