@@ -275,7 +275,11 @@ impl Chooser<'_> {
         let write = |text: &str| format!("printf %s '{text}' >{file}");
         Some(Damage {
             text: format!("{file}: {line}"),
-            ..self.damage(write(&new), &[&word, &file], vec![Step::Run(write(&old))])
+            ..self.damage(
+                write(&new),
+                &[&word, file.rsplit('/').next()?],
+                vec![Step::Run(write(&old))],
+            )
         })
     }
 
