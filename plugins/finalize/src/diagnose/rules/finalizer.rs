@@ -201,13 +201,19 @@ mod tests {
             "{finalizers: [a], remover: b, protects: c, stripped: d, risk: data, first: save it, right: check it}";
         let entry: Entry = serde_yaml::from_str(entry).unwrap();
         for alive in [Liveness::Alive, Liveness::Stalled] {
-            assert_eq!(advice(&entry, alive, false).as_deref(), Some("check it"));
+            assert_eq!(
+                advice(&entry, &Actor::new("keeper", alive, ""), false).as_deref(),
+                Some("check it")
+            );
         }
         assert_eq!(
-            advice(&entry, Liveness::Dead, true).as_deref(),
+            advice(&entry, &Actor::new("keeper", Liveness::Dead, ""), true).as_deref(),
             Some("before the controller runs: save it")
         );
-        assert_eq!(advice(&entry, Liveness::Dead, false), Some(entry.steps().join("; ")));
+        assert_eq!(
+            advice(&entry, &Actor::new("keeper", Liveness::Dead, ""), false),
+            Some(entry.steps().join("; "))
+        );
     }
 
     #[test]
