@@ -32,6 +32,16 @@ jobs:
       - run: make lint
 
   test:
+    name: ${{ matrix.target }}
+    # Together, these would exceed the time limit of one job.
+    strategy:
+      fail-fast: false
+      matrix:
+        target:
+          - test-all demo
+          - drill CLUSTER=new-single
+          - drill CLUSTER=new-three
+          - drill CLUSTER=new-bare
     runs-on: ubuntu-24.04
     timeout-minutes: 330
     # Tests with hosts need root, Debian, namespaces and cgroups. With CI set, a skipped test fails the run.
@@ -53,11 +63,9 @@ jobs:
       - uses: actions/cache@668228422ae6a00e4ad889ee87cd7109ec5666a7 # v5.0.4
         with:
           path: target/testbed
-          key: testbed-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('tests/testbed/**/go.sum', 'tests/testbed/**/go.mod', 'tests/testbed/build.sh') }}
+          key: testbed-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('tests/testbed/**/go.sum', 'tests/testbed/**/go.mod', 'tests/testbed/build.sh') }}-${{ strategy.job-index }}
           restore-keys: testbed-${{ runner.os }}-${{ runner.arch }}-
-      - run: make test-all
-      - run: make drill CLUSTER=new
-      - run: make demo
+      - run: make ${{ matrix.target }}
 
   laptops:
     strategy:
@@ -77,8 +85,8 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
-      - run: cargo build --locked $PACKAGES
-      - run: cargo test --locked --no-fail-fast --lib --bins $PACKAGES
+      - run: cargo build --locked ${{ env.PACKAGES }}
+      - run: cargo test --locked --no-fail-fast --lib --bins ${{ env.PACKAGES }}
 
   dist:
     runs-on: ubuntu-24.04

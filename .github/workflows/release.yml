@@ -37,6 +37,7 @@ jobs:
           cache: false
       - run: make lint
       - run: make test-all
+      - run: make drill CLUSTER=new-single DRILL="reboot reset moved-manifests"
 
   # In an image, so that everybody can have the same compilers. A tag can be moved; a digest cannot.
   linux-windows:
