@@ -186,6 +186,8 @@ make_images() {
 			copy_with_libraries "$files" /usr/sbin/{xtables-$backend-multi,conntrack} \
 				$(cd "$root" && printf '/%s ' usr/lib/*/xtables/*.so)
 			[ "$cluster" = old ] || copy_with_libraries "$files" /usr/sbin/{nft,ipset}
+			# Without it, nft lists protocols as numbers, and a restarted kube-proxy deletes its own elements.
+			[ "$cluster" = old ] || install -Dm 644 "$root/etc/protocols" "$files/etc/protocols"
 			for program in ip{,6}tables{,-save,-restore}; do
 				ln -s xtables-$backend-multi "$files/usr/sbin/$program"
 			done

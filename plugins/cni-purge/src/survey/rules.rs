@@ -102,7 +102,7 @@ pub fn of_nftables(text: &str) -> Rules {
                 Some((
                     (
                         SocketAddr::new(ip.parse().ok()?, port.parse().ok()?),
-                        protocol.to_owned(),
+                        protocol_name(protocol).to_owned(),
                     ),
                     chain.to_owned(),
                 ))
@@ -138,6 +138,16 @@ pub fn of_ipvs(text: &str) -> Rules {
     rules
 }
 
+/// nft prints numbers on a host without `/etc/protocols`.
+fn protocol_name(word: &str) -> &str {
+    match word {
+        "6" => "tcp",
+        "17" => "udp",
+        "132" => "sctp",
+        name => name,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -159,10 +169,10 @@ mod tests {
             "numgen random mod 1 vmap { 0 : goto endpoint-B }\n\t}\nchain endpoint-B {\nmeta l4proto tcp dnat to 10.77.0.11:6443",
             "ip daddr 10.96.0.1 jump masquerade\nmeta l4proto tcp dnat ip to numgen random mod 1 map { 0 : 10.77.0.11 . 6443 }",
         ] {
-            assert_eq!(
-                format!("{:?}", of_nftables(&format!("{map}\nchain service-A {{\n{rest}\n\t}}"))),
-                WANTED
-            );
+            let table: String = format!("{map}\nchain service-A {{\n{rest}\n\t}}");
+            for text in [table.replace("tcp", "6"), table] {
+                assert_eq!(format!("{:?}", of_nftables(&text)), WANTED);
+            }
         }
     }
 }
