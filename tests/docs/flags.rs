@@ -137,6 +137,52 @@ fn the_flags_of_kubectl_come_last() {
     }
 }
 
+/// The words and flags that have a page of help, each with what `-h` prints.
+pub fn command_pages(plugin: &str) -> Vec<(String, String)> {
+    let source: String = read(&format!("plugins/{plugin}/src/cli/pages.txt"));
+    let names = source
+        .lines()
+        .filter_map(|line| line.strip_prefix("== "))
+        .flat_map(|names| names.split(' '));
+    let page = |name: &str| {
+        let name: String = name
+            .replace('*', "calico")
+            .replace("--replace-with", "--replace-with=cilium");
+        let text: String = offline(&format!("kubectl {plugin} {name} -h")).expect(0).stdout;
+        (name, text)
+    };
+    names.map(page).collect()
+}
+
+#[test]
+fn each_command_has_its_own_help() {
+    let named = Regex::new("--[a-z-]+").unwrap();
+    for plugin in PLUGINS {
+        let flags: Vec<Flag> = flags(plugin);
+        for (name, page) in command_pages(plugin) {
+            assert!(
+                page.ends_with(&format!("exit codes: kubectl {plugin} --help\n")),
+                "{page}"
+            );
+            assert!(
+                page.lines()
+                    .any(|line| line.starts_with("  kubectl") && line.contains(&name)),
+                "{page}"
+            );
+            assert!(
+                page.lines().count() <= 28 && page.lines().all(|line| line.len() <= 80),
+                "{page}"
+            );
+            for found in named.find_iter(&page) {
+                assert!(flags.iter().any(|flag| flag.name == found.as_str()), "{found:?}");
+            }
+        }
+    }
+    offline("kubectl etcd-status --help --context x recover").says("Repair etcd and");
+    offline("kubectl etcd-status --context recover -h").says("Show the health of etcd");
+    offline("kubectl finalize ns scan -h").says("Show why an object");
+}
+
 #[test]
 fn the_short_help_fits_a_screen_and_names_only_what_exists() {
     let named = Regex::new(r"(?:(-\w,) )?(--[a-z-]+)").unwrap();

@@ -6,7 +6,7 @@ use regex::{Captures, Regex};
 
 use crate::{
     documents,
-    flags::{PLUGINS, offline, run},
+    flags::{PLUGINS, command_pages, offline, run},
 };
 
 /// Prints the arguments, also if the example redirects its output.
@@ -36,7 +36,10 @@ fn each_example_can_be_pasted() {
     let helps = PLUGINS
         .into_iter()
         .flat_map(|plugin| ["-h", "--help"].map(|flag| offline(&format!("kubectl {plugin} {flag}")).stdout));
-    let text: String = pages.chain(helps).collect();
+    let text: String = pages
+        .chain(helps)
+        .chain(PLUGINS.into_iter().flat_map(command_pages).map(|(_, page)| page))
+        .collect();
     let text = Regex::new(r"\\\n *").unwrap().replace_all(&text, "");
     let example = Regex::new(&format!(r"(?m)^(?:  |    |\$ )(kubectl (?:{})\b.*)", PLUGINS.join("|"))).unwrap();
     let lines: BTreeSet<&str> = example

@@ -27,7 +27,7 @@ fn main() -> ExitCode {
     if let Some(code) = upkeep::complete::intercept(cli::Cli::for_completion()) {
         return code;
     }
-    let cli: cli::Cli = upkeep::args::parse_with_summary(std::env::args_os().collect(), cli::SUMMARY);
+    let cli: cli::Cli = upkeep::args::parse_with_pages(std::env::args_os().collect(), cli::SUMMARY, cli::PAGES);
     let ui = upkeep::ui::Ui::from_env();
     upkeep::run(&ui, run::run(&cli, &ui))
 }

@@ -46,7 +46,7 @@ pub fn main() -> ExitCode {
     }
     let has_endpoints = std::env::var_os("ETCDCTL_ENDPOINTS").is_some_and(|urls| !urls.is_empty());
     let arguments = cli::etcdctl::translate(std::env::args_os().collect(), has_endpoints);
-    let cli: cli::Cli = upkeep::args::parse_with_summary(arguments, cli::SUMMARY);
+    let cli: cli::Cli = upkeep::args::parse_with_pages(arguments, cli::SUMMARY, cli::PAGES);
     let ui = upkeep::ui::Ui::from_env();
     upkeep::run(&ui, run::run(&cli, &ui))
 }

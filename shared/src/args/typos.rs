@@ -24,7 +24,7 @@ pub fn parse_with_summary<C: clap::Parser>(arguments: Vec<std::ffi::OsString>, s
     }
 }
 
-fn parse_as<C: clap::Parser>(mut command: clap::Command, arguments: Vec<std::ffi::OsString>) -> C {
+pub(super) fn parse_as<C: clap::Parser>(mut command: clap::Command, arguments: Vec<std::ffi::OsString>) -> C {
     let parsed = command.try_get_matches_from_mut(arguments).and_then(|matches| {
         crate::ui::Invocation::of(&command, &matches).keep();
         C::from_arg_matches(&matches).map_err(|error| error.format(&mut command))

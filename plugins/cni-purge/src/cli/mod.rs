@@ -28,6 +28,8 @@ use crate::checks;
 
 /// The text of `-h`.
 pub const SUMMARY: &str = include_str!("summary.txt");
+/// The help of each command.
+pub const PAGES: &str = include_str!("pages.txt");
 
 const EXAMPLES: &str = "\
 Examples:
@@ -78,7 +80,7 @@ Exit codes:
   0 done; doctor: no finding of level WARN or CRIT
   1 failed, or findings   2 usage   3 refused, nothing was changed
   4 something is left or could not be read, and is listed
-  5 --drain-timeout expired   130 interrupted   143 terminated";
+  5 --drain-timeout or --step-timeout expired   130 interrupted   143 terminated";
 
 /// Remove a CNI in the order that works, and find problems of the pod network.
 ///

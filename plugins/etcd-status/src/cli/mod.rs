@@ -30,6 +30,8 @@ use crate::{
 
 /// The text of `-h`.
 pub const SUMMARY: &str = include_str!("summary.txt");
+/// The help of each command.
+pub const PAGES: &str = include_str!("pages.txt");
 
 const EXAMPLES: &str = "\
 Examples:

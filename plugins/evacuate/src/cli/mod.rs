@@ -32,6 +32,8 @@ use crate::{
 
 /// The text of `-h`.
 pub const SUMMARY: &str = include_str!("summary.txt");
+/// The help of each command.
+pub const PAGES: &str = include_str!("pages.txt");
 
 const EXAMPLES: &str = "\
 Examples:
@@ -78,7 +80,7 @@ Examples:
 
 Exit codes:
   0 done   1 failed   2 usage   3 refused, nothing was changed   4 incomplete, the rest is listed
-  5 --timeout expired   130 interrupted   143 terminated";
+  5 --timeout or --step-timeout expired   130 interrupted   143 terminated";
 
 /// Empty a node safely and fast.
 ///
