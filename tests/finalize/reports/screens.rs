@@ -52,7 +52,7 @@ fn flux_was_deleted_with_its_namespace() {
     --- stderr
     namespace/flux-system has been Terminating for TIME: 5 causes hold it
     * 14 objects wait for helm-controller of Flux, kustomize-controller of Flux, source-controller of Flux
-        no such workload runs, and none can start in namespace/flux-system, which is Terminating
+        no workload has the usual name, but it could run elsewhere; none can start in namespace/flux-system, which is Terminating
         if the finalizers are removed by force:
           2 helmrelease: the Helm release and its objects stay, also in another cluster if spec.kubeConfig is set
           7 kustomization: the objects in its inventory stay, also in another cluster if spec.kubeConfig is set
@@ -90,7 +90,7 @@ fn rook_was_deleted_with_its_namespace() {
     --- stderr
     namespace/rook-ceph has been Terminating for TIME: 6 causes hold it
     * 6 objects wait for rook-ceph-operator
-        no such workload runs, and none can start in namespace/rook-ceph, which is Terminating
+        no workload has the usual name, but it could run elsewhere; none can start in namespace/rook-ceph, which is Terminating
         if the finalizers are removed by force:
           1 configmap, 1 secret: rook-ceph-operator loses the keys or the addresses of the Ceph monitors, so data can be lost
           1 cephcluster: volumes that still use Ceph can lose their data

@@ -12,7 +12,7 @@ use upkeep::{
 
 use super::cause::{of_actor, of_remedy};
 use crate::{
-    diagnose::{Actor, Cause, ENSURES, UNKNOWN_CONTROLLER},
+    diagnose::{Actor, Cause, ENSURES, Liveness, UNKNOWN_CONTROLLER},
     knowledge::Risk,
     remedy::{Fix, Remedy, loss},
 };
@@ -97,10 +97,19 @@ pub fn of_block(block: &[&Cause], styles: &Styles) -> Vec<String> {
             .chain(steps(&causes, styles))
             .collect();
     };
+    let is_dead: bool = causes
+        .iter()
+        .flat_map(|cause| &cause.actor)
+        .all(|actor| actor.liveness == Liveness::Dead);
+    let seen: &str = if is_dead {
+        "no pod of it runs"
+    } else {
+        "no workload has the usual name, but it could run elsewhere"
+    };
     let head = [
         format!("{objects} for {names}"),
         format!(
-            "    no such workload runs, and none can start in namespace/{}, which is Terminating",
+            "    {seen}; none can start in namespace/{}, which is Terminating",
             escape(home)
         ),
     ];
