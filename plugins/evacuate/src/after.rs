@@ -4,7 +4,12 @@ use std::{collections::BTreeSet, rc::Rc, time::Duration};
 
 use k8s_openapi::api::core::v1 as core;
 use tokio::time::{Instant, sleep_until, timeout_at};
-use upkeep::{Exit, Result, output::Format, report::Finding, ui::Ui};
+use upkeep::{
+    Exit, Result,
+    output::Format,
+    report::Finding,
+    ui::{Ui, command, plural},
+};
 
 use crate::{
     drive::{Ended, saving::RunBackup},
@@ -35,6 +40,8 @@ pub struct After<'a> {
     pub verb: Verb,
     /// Whether the caller continues with the empty nodes.
     pub has_step: bool,
+    /// Whether the caller reports a failure and the next step.
+    pub is_part: bool,
 }
 
 impl After<'_> {
@@ -90,7 +97,11 @@ impl After<'_> {
         }
         render::preview::findings(ui, &causes);
         // The step has ended the pods whose end no kubelet confirmed.
-        if !(self.has_step && ended.outcome == Outcome::Done && options.allowed.skip_deleted_after > 0) {
+        let has_ended_pods: bool =
+            self.has_step && ended.outcome == Outcome::Done && options.allowed.skip_deleted_after > 0;
+        if self.is_part {
+            render::report::show_part(ui, state, &moves, complete);
+        } else if !has_ended_pods {
             render::report::show(ui, state, ended.outcome, self.verb, &moves, complete, &causes);
         }
         if !self.has_step {
@@ -117,42 +128,59 @@ impl After<'_> {
             .collect();
         let (listing, end) = (successors(&self.lists, state, patience), Instant::now() + patience);
         if outcome != Outcome::Done {
-            return futures::join!(listing, self.causes(&owners, state.blocking_budgets(), end));
+            return futures::join!(listing, async {
+                self.causes(&owners, state.blocking_budgets(), end)
+                    .await
+                    .unwrap_or_default()
+            });
         }
         let Some(pods) = listing.await else {
-            return (None, Vec::new());
+            return (None, Vec::from_iter(unchecked(&owners)));
         };
         // After a step, pods can wait for the uncordon that follows.
         let sound: BTreeSet<&Uid> = render::moves::owners(&pods, |pod| pod.is_sound || self.has_step);
         owners.retain(|(owner, _)| !sound.contains(&owner.uid));
-        let causes: Vec<Finding> = self.causes(&owners, Vec::new(), end).await;
-        (Some(pods), causes)
+        let causes: Option<Vec<Finding>> = self.causes(&owners, Vec::new(), end).await;
+        (Some(pods), causes.unwrap_or_else(|| Vec::from_iter(unchecked(&owners))))
     }
 
-    async fn causes(&self, owners: &BTreeSet<Placed<'_>>, budgets: Vec<&Budget>, end: Instant) -> Vec<Finding> {
+    /// Nothing if the pods cannot be read.
+    async fn causes(&self, owners: &BTreeSet<Placed<'_>>, budgets: Vec<&Budget>, end: Instant) -> Option<Vec<Finding>> {
         let namespaces: BTreeSet<&str> = owners
             .iter()
             .map(|(_, namespace)| *namespace)
             .chain(budgets.iter().map(|budget| budget.namespace.as_str()))
             .collect();
-        let (mut findings, mut pauses) = (Vec::<Finding>::new(), PAUSES.into_iter());
+        let (mut findings, mut pauses) = (None::<Vec<Finding>>, PAUSES.into_iter());
         while let Ok(Ok((pods, workloads))) = timeout_at(end, obstacles::read(&self.lists, &namespaces, true)).await {
             let seen = Aftermath { pods, workloads };
-            findings = budgets
-                .iter()
-                .filter_map(|budget| seen.of_budget(budget))
-                .chain(seen.of_workloads(owners))
-                .collect();
+            findings = Some(
+                budgets
+                    .iter()
+                    .filter_map(|budget| seen.of_budget(budget))
+                    .chain(seen.of_workloads(owners))
+                    .collect(),
+            );
             let Some(pause) = pauses.next().filter(|_| !seen.is_settled(owners)) else {
                 break;
             };
             sleep_until(end.min(Instant::now() + Duration::from_millis(pause))).await;
         }
+        let mut findings: Vec<Finding> = findings?;
         // A budget and its workload wait for the same pod.
         let mut named: BTreeSet<Option<String>> = BTreeSet::new();
         findings.retain(|finding| named.insert(finding.hint.clone()) || finding.id == "workload-down");
-        findings
+        Some(findings)
     }
+}
+
+fn unchecked(owners: &BTreeSet<Placed<'_>>) -> Option<Finding> {
+    let text: String = format!(
+        "cannot read the new pods of {}, which may have none",
+        plural(owners.len(), "workload")
+    );
+    let hint: String = format!("'{}' shows them", command("kubectl get pods", ["-A"]));
+    (!owners.is_empty()).then(|| Finding::warning("cannot-read", text).hint(hint))
 }
 
 fn exit_of(outcome: Outcome) -> Exit {

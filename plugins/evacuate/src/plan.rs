@@ -286,6 +286,11 @@ impl Plan {
         confirmed
     }
 
+    /// See [`Settings::is_part`].
+    pub(crate) fn set_part(&mut self, is_part: bool) {
+        self.settings.is_part = is_part;
+    }
+
     /// As [`Plan::confirm`], without the document.
     async fn confirmed(&self, ui: &Ui) -> Result<()> {
         let Self { driver, preview, .. } = self;
@@ -342,6 +347,7 @@ impl Plan {
             saving: Rc::clone(&driver.saving),
             verb: settings.verb,
             has_step: settings.has_step,
+            is_part: settings.is_part,
         };
         let mut state = State::new(plan, settings, time.base);
         // stdout has one document, or names, so no lines about progress.
@@ -454,6 +460,7 @@ fn settings(options: Options, facts: &Facts, verb: Verb, run: String, base: Mill
         verb,
         options,
         has_step: false,
+        is_part: false,
         seed: u64::from(std::process::id()) ^ u64::try_from(base).unwrap_or(1),
     }
 }

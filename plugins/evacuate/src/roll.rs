@@ -20,9 +20,10 @@ use upkeep::{
 
 use crate::{
     drive::Then,
+    engine::states::NodeState,
     facts::evacuation::Evacuation,
     gather::Lists,
-    plan::{Plan, Run},
+    plan::{NodeResult, Plan, Run},
     rules::{options::Options, pod_filter::ChoosePods},
     time::Time,
 };
@@ -69,7 +70,7 @@ impl Roll<'_> {
         let run = Maintenance::new(ui, self.options.dry_run);
         let work = async {
             Ok(match run.begin(None).await? {
-                Some(permit) => permit.finishing(self.all_batches(permit, ui, step)).await,
+                Some(permit) => permit.finishing(self.all_batches(permit, ui, false, step)).await,
                 None => self.plan(ui).await?.run(ui, None).await,
             })
         };
@@ -94,14 +95,35 @@ impl Roll<'_> {
                 String::new()
             })
         };
-        let exit: Exit = Box::pin(self.all_batches(permit, ui, step)).await?.exit;
-        failure
-            .take()
-            .or((exit != Exit::Done).then(|| Error::new(exit, unfinished)))
-            .map_or(Ok(()), Err)
+        let run: Run = Box::pin(self.all_batches(permit, ui, true, step)).await?;
+        let error: Error = match failure.take() {
+            Some(error) => error,
+            None if run.exit == Exit::Done => return Ok(()),
+            None => unfinished_run(&run, unfinished),
+        };
+        let cordoned = run.nodes.iter().filter(|node| self.stays_cordoned(node, run.exit));
+        Err(cordoned
+            .map(|node| format!("node/{} stays cordoned", node.name))
+            .fold(error, Error::leaving))
     }
 
-    async fn all_batches(&self, permit: Permit<'_>, ui: &Ui, step: impl AsyncFn(&str) -> StepResult) -> Result<Run> {
+    /// A failed step keeps its cordon in any case. A refused run has removed its own.
+    fn stays_cordoned(&self, node: &NodeResult, exit: Exit) -> bool {
+        match node.state {
+            NodeState::StepFailed | NodeState::ReplacementsNotReady => true,
+            NodeState::Cordoning => false,
+            state if state.is_drained() => self.keeps_cordons,
+            _ => exit != Exit::Refused && !self.options.uncordon_on_abort,
+        }
+    }
+
+    async fn all_batches(
+        &self,
+        permit: Permit<'_>,
+        ui: &Ui,
+        is_part: bool,
+        step: impl AsyncFn(&str) -> StepResult,
+    ) -> Result<Run> {
         let mut whole = Run {
             exit: Exit::Done,
             nodes: Vec::new(),
@@ -110,7 +132,8 @@ impl Roll<'_> {
         for options in self.batches(&self.evacuated().await?) {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
-            let plan = self.plan_for(options, permit.identity(), ui).await?;
+            let mut plan = self.plan_for(options, permit.identity(), ui).await?;
+            plan.set_part(is_part);
             plan.confirm_part(ui).await?;
             if let Err(error) = permit.check().await {
                 return Ok(Run {
@@ -202,6 +225,26 @@ impl Roll<'_> {
             .filter(is_cordoned)
             .filter_map(|node| Some((node.name_any(), Evacuation::of(node)?.reason)))
             .collect())
+    }
+}
+
+/// Why a run has ended although no step has failed.
+fn unfinished_run(run: &Run, unfinished: &str) -> Error {
+    let error = Error::new(run.exit, unfinished);
+    match run.exit {
+        Exit::Deadline => error.caused_by("the time limit expired"),
+        Exit::Interrupted | Exit::Terminated => error.caused_by("interrupted"),
+        _ => {
+            let reason = |node: &NodeResult| {
+                let what: &str = match node.state {
+                    NodeState::ReplacementsNotReady => "replacement pods are not Ready",
+                    _ => "it is not drained",
+                };
+                Some(format!("node/{}: {what}: {}", node.name, node.reason.as_ref()?))
+            };
+            let failed = run.nodes.iter().filter(|node| !node.state.is_drained());
+            failed.filter_map(reason).fold(error, Error::caused_by)
+        }
     }
 }
 

@@ -27,8 +27,16 @@ pub struct Error {
     headline: String,
     causes: Vec<String>,
     hints: Vec<String>,
+    ending: Box<Ending>,
     /// Whether the headline ends with [`UNCHANGED`].
     is_unchanged: bool,
+}
+
+/// What only the error of an operation has.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+struct Ending {
+    states: Vec<String>,
+    is_final: bool,
 }
 
 impl Error {
@@ -44,6 +52,7 @@ impl Error {
             headline: headline.into(),
             causes: Vec::new(),
             hints: Vec::new(),
+            ending: Box::default(),
             is_unchanged: false,
         }
     }
@@ -80,6 +89,33 @@ impl Error {
             self.hints.push(hint);
         }
         self
+    }
+
+    /// Adds the state in which an operation has left a node: `node/w1 stays cordoned`.
+    pub fn leaving(mut self, state: impl Into<String>) -> Self {
+        self.ending.states.push(state.into());
+        self
+    }
+
+    /// Says that the same command cannot get further: a hint has the one that can.
+    pub fn finally(mut self) -> Self {
+        self.ending.is_final = true;
+        self
+    }
+
+    /// How the user continues an operation that this error has ended, unless a hint already says so.
+    pub(crate) fn rerun_hint(&self) -> Option<&'static str> {
+        if self.ending.is_final || self.hints.iter().any(|hint| hint.contains("re-run")) {
+            return None;
+        }
+        match self.exit {
+            Exit::Usage => None,
+            Exit::Failed | Exit::Refused | Exit::Incomplete => {
+                Some("after you have fixed the cause, re-run the same command")
+            }
+            Exit::Deadline => Some("to wait longer, re-run the same command"),
+            _ => Some("re-run the same command to continue"),
+        }
     }
 
     /// Changes only the sentence.
@@ -127,6 +163,11 @@ impl Error {
         &self.causes
     }
 
+    /// The states of [`Error::leaving`].
+    pub fn states(&self) -> &[String] {
+        &self.ending.states
+    }
+
     /// The next actions or commands.
     pub fn hints(&self) -> &[String] {
         &self.hints
@@ -157,6 +198,29 @@ mod tests {
         assert_eq!(error.exit(), Exit::Failed);
         let error = Error::verbatim(Exit::Failed, "Error from server (NotFound): x");
         assert_eq!(error.to_string(), "Error from server (NotFound): x");
+    }
+
+    #[test]
+    fn a_rerun_is_advised_once_and_only_if_it_can_help() {
+        assert!(
+            Error::failed("x")
+                .rerun_hint()
+                .unwrap()
+                .starts_with("after you have fixed")
+        );
+        assert!(
+            Error::new(Exit::Interrupted, "x")
+                .rerun_hint()
+                .unwrap()
+                .starts_with("re-run")
+        );
+        for error in [
+            Error::usage("x"),
+            Error::refused("x").finally(),
+            Error::failed("x").hint("re-run with --force"),
+        ] {
+            assert_eq!(error.rerun_hint(), None, "{error:?}");
+        }
     }
 
     #[test]

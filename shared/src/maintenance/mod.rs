@@ -185,10 +185,8 @@ impl Maintenance {
             Exit::Failed | Exit::Usage => self.failure,
             exit => exit,
         };
-        error
-            .after_changes()
-            .with_exit(exit)
-            .hint("re-run the same command to continue")
+        let rerun: &str = error.rerun_hint().unwrap_or_default();
+        error.after_changes().with_exit(exit).hint(rerun)
     }
 }
 

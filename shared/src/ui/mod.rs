@@ -166,6 +166,9 @@ impl Ui {
         for cause in error.causes() {
             self.paragraph(&format!("  {} {}", styles.dim("cause:"), escape(cause)));
         }
+        for state in error.states() {
+            self.paragraph(&format!("  {} {}", styles.dim("state:"), escape(state)));
+        }
         error.hints().iter().for_each(|hint| self.hint(hint));
     }
 

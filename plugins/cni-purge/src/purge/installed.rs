@@ -317,6 +317,7 @@ fn with_reasons(error: Error, part: &Error) -> Error {
     } else {
         error
     };
+    let error: Error = part.states().iter().fold(error, Error::leaving);
     part.hints()
         .iter()
         .fold(part.causes().iter().fold(error, Error::caused_by), Error::hint)

@@ -263,7 +263,14 @@ impl<'a> Runner<'a> {
 
     /// The inner error can pass; the outer one ends the run.
     async fn try_step(&mut self, permit: Permit<'_>, step: &Step) -> Result<Result<()>> {
-        if self.history.steps.iter().filter(|done| *done == step).count() > 1 {
+        if self
+            .history
+            .steps
+            .iter()
+            .filter(|done| done.member == step.member && done.action == step.action)
+            .count()
+            > 1
+        {
             return Err(Error::failed(format!(
                 "this step has no lasting effect: {}",
                 render::planned(step)

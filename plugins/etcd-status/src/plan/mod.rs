@@ -100,6 +100,7 @@ impl Planner<'_> {
             action,
             after: None,
             risk: None,
+            restarts_api_server: false,
         });
         &mut self.plan.steps[at]
     }
@@ -141,7 +142,10 @@ impl Planner<'_> {
         if task.starts_kubelet() && node.local.control_plane.health.swap == Swap::Removable {
             self.once(node, Task::Repair(Repair::SwapOff));
         }
-        self.push(&node.name, Action::OnNode(task))
+        let restarts_api_server: bool = task.restarts_api_server(&node.local);
+        let step: &mut Step = self.push(&node.name, Action::OnNode(task));
+        step.restarts_api_server = restarts_api_server;
+        step
     }
 }
 

@@ -4,8 +4,8 @@ use upkeep::health::Repair;
 use upkeep_etcd::{Id, quorum::Margin};
 
 use crate::facts::{
-    Restore,
-    control_plane::{KUBELET, Leaf},
+    Local, Restore,
+    control_plane::{API_SERVER, KUBELET, Leaf},
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -17,6 +17,8 @@ pub struct Step {
     pub after: Option<Margin>,
     /// Why the user has to type a name.
     pub risk: Option<String>,
+    /// Whether it also ends an API server that waits for its member.
+    pub restarts_api_server: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -87,6 +89,21 @@ pub struct Issued {
 }
 
 impl Task {
+    /// The rule of `end_api_server` in `node.sh`.
+    pub fn restarts_api_server(&self, local: &Local) -> bool {
+        let plane = &local.control_plane;
+        let has_only_this_member: bool = !local.uses_other_etcd()
+            && plane
+                .flag(API_SERVER, "etcd-servers")
+                .is_none_or(|urls| !urls.contains(','));
+        let member_is_down: bool = match self {
+            Self::Start { .. } => true,
+            Self::PutBack(_) | Self::StartKubelet => !local.is_running,
+            _ => false,
+        };
+        member_is_down && has_only_this_member && plane.started.contains_key(API_SERVER)
+    }
+
     pub fn starts_kubelet(&self) -> bool {
         match self {
             Self::StartKubelet | Self::Restart(_) | Self::Stop | Self::Start { .. } => true,

@@ -86,7 +86,7 @@ impl Cluster {
             .into_iter()
             .chain(flags.iter().map(String::as_str))
             .collect();
-        error.hint(format!(
+        error.finally().hint(format!(
             "{}: '{}'",
             if flags.is_empty() {
                 "to restore, which can lose the last writes"

@@ -45,8 +45,13 @@ fn words(step: &Step) -> (String, String) {
         Action::Wait { until, .. } => (format!("wait until {name} {until}"), String::new()),
         Action::OnNode(task) => {
             let (plan, done) = task_words(task);
+            let also: &str = if step.restarts_api_server {
+                "; this restarts the API server"
+            } else {
+                ""
+            };
             (
-                format!("on node {name}, {plan}"),
+                format!("on node {name}, {plan}{also}"),
                 Vec::from_iter(done.lines().map(|line| format!("node/{name} {line}"))).join("\n"),
             )
         }
@@ -61,14 +66,14 @@ fn task_words(task: &Task) -> (String, String) {
                 files.iter().filter_map(|file| file.rsplit_once('/')).unzip();
             both(
                 &format!(
-                    "move {} from {} to {MANIFESTS}, and restart the API server",
+                    "move {} from {} to {MANIFESTS}",
                     names.join(", "),
                     folders.first().unwrap_or(&"")
                 ),
                 "manifests moved back",
             )
         }
-        Task::StartKubelet => both("start the kubelet, and restart the API server", "kubelet started"),
+        Task::StartKubelet => both("start the kubelet", "kubelet started"),
         Task::Repair(repair) => (repair.planned(), repair.result()),
         Task::Issue(all) => {
             let group = |alike: &[Issued]| {
@@ -101,10 +106,10 @@ fn task_words(task: &Task) -> (String, String) {
         Task::Start {
             aside: Some(folder), ..
         } => both(
-            "move the data of etcd aside, start it, and restart the API server",
+            "move the data of etcd aside, and start it",
             &format!("etcd started; any old data are in {folder}"),
         ),
-        Task::Start { .. } => both("start etcd, and restart the API server", "etcd started"),
+        Task::Start { .. } => both("start etcd", "etcd started"),
         Task::Record(_) => both(
             "record the restore, so that a second run can continue",
             "restore recorded",

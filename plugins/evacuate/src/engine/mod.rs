@@ -69,6 +69,7 @@ pub use self::{
     after_drain::Step,
     nodes::OwnCordon,
     plan::{Plan, Target},
+    view::PodRow,
 };
 
 /// Shows the progress of a run.
@@ -289,7 +290,13 @@ impl State {
     }
 
     fn tell(&mut self, note: Note) {
-        self.out.push(Command::Tell(note));
+        let ends_node: bool = matches!(
+            note,
+            Note::StepFailed { .. } | Note::NotDrained { .. } | Note::ReplacementsNotReady { .. }
+        );
+        if !(ends_node && self.settings.is_part) {
+            self.out.push(Command::Tell(note));
+        }
     }
 
     fn wake_at(&mut self, at: Millis) {

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, ops::Range};
 
 use futures::{future::try_join_all, lock::Mutex};
-use upkeep::{Error, Exit, Result, output::Format, velero::Planned};
+use upkeep::{Error, Exit, Result, output::Format, ui::command, velero::Planned};
 
 use super::{
     Job, Permitted, Work,
@@ -158,6 +158,16 @@ impl Permitted<'_> {
             self.options.operation.name(),
             roll.options.names.join(", ")
         );
-        roll.try_run(self.permit, &self.ui, &unfinished, step).await
+        let ended: Result<()> = roll.try_run(self.permit, &self.ui, &unfinished, step).await;
+        ended.map_err(|error| self.with_way_back(error, &roll.options.names))
+    }
+
+    /// Only for nodes that stay cordoned, and whose machines are unchanged.
+    fn with_way_back(&self, error: Error, nodes: &[String]) -> Error {
+        if error.states().is_empty() || !nodes.iter().all(|node| self.report.borrow().is_untouched(node)) {
+            return error;
+        }
+        let words = nodes.iter().map(String::as_str).chain(["--uncordon"]);
+        error.hint(format!("to give up: '{}'", command("kubectl evacuate", words)))
     }
 }

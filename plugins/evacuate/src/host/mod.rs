@@ -133,7 +133,11 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
         };
         work.run().await
     };
-    let result = run.run(work).await.and_then(|()| report.borrow().check_known());
+    let result = run
+        .run(work)
+        .await
+        .map_err(|error| report.borrow().with_states(error))
+        .and_then(|()| report.borrow().check_known());
     if let Some(pods) = &pods {
         pods.delete_all(ui).await;
     }

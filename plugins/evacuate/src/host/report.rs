@@ -11,7 +11,15 @@ use upkeep::{
     ui::{Ui, escape, human_bytes, list},
 };
 
-use super::decide::{Case, Next, Skip, Step, images::Judged, join::extra_files};
+use super::{
+    decide::{
+        Case, Next, Skip, Step,
+        ending::{Progress, Reached},
+        images::Judged,
+        join::extra_files,
+    },
+    facts::Stage,
+};
 use crate::rules::host::Operation;
 
 #[derive(Default, Serialize)]
@@ -51,6 +59,8 @@ struct Row {
     steps: Vec<Line>,
     #[serde(skip_serializing_if = "Option::is_none")]
     images: Option<Vec<Judged>>,
+    #[serde(skip)]
+    progress: Progress,
 }
 
 #[derive(PartialEq, Serialize)]
@@ -80,7 +90,32 @@ impl Report {
             skipped: next.skip,
             steps: steps.collect(),
             images: None,
+            progress: Progress::new(
+                case.scene.reboot.is_some()
+                    || case
+                        .scene
+                        .read_machine()
+                        .is_some_and(|machine| machine.stage != Stage::Untouched),
+            ),
         });
+    }
+
+    pub fn reach(&mut self, node: &str, step: Step, reached: Reached) {
+        if let Some(row) = self.nodes.iter_mut().find(|row| row.name == node) {
+            row.progress.note(step, reached);
+        }
+    }
+
+    pub fn is_untouched(&self, node: &str) -> bool {
+        self.nodes
+            .iter()
+            .any(|row| row.name == node && row.progress.is_untouched())
+    }
+
+    /// Adds the state of each machine whose steps have begun and not ended.
+    pub fn with_states(&self, error: Error) -> Error {
+        let state = |row: &Row| Some(format!("node/{} {}", row.name, row.progress.state()?));
+        self.nodes.iter().filter_map(state).fold(error, Error::leaving)
     }
 
     /// The leader can have changed since the preview: then a step is new, or not needed any more.
@@ -179,7 +214,7 @@ pub fn planned(case: &Case<'_>, step: Step) -> String {
             );
             &format!("run kubeadm reset, which destroys {}", lost.join("; also "))
         }
-        Step::CleanNetwork => "remove cni0, and the rules, links and state of kube-proxy and the CNI",
+        Step::CleanNetwork => "remove cni0, and the rules, interfaces and state of kube-proxy and the CNI",
         Step::Join if case.scene.is_control_plane(case.options) => "run kubeadm join as a control plane node",
         Step::Join => "run kubeadm join as a worker",
         Step::AwaitJoin => "wait until it is Ready",

@@ -5,7 +5,12 @@ use std::net::SocketAddr;
 use etcd_status::Operation as EtcdOperation;
 use upkeep::{Error, Result, output::Format};
 
-use super::{Job, Permitted, decide::Step, facts::Scene, machine, proofs, report};
+use super::{
+    Job, Permitted,
+    decide::{Step, ending::Reached},
+    facts::Scene,
+    machine, proofs, report,
+};
 use crate::{drive::removal::remove, rules::options::Options};
 
 impl Job {
@@ -36,7 +41,9 @@ impl Permitted<'_> {
                 job.is_fresh = false;
                 continue;
             }
+            self.report.borrow_mut().reach(&job.scene.name, step, Reached::Start);
             self.make(step, job).await?;
+            self.report.borrow_mut().reach(&job.scene.name, step, Reached::End);
             self.report.borrow_mut().finish(&self.case(&job.scene, &job.done), step);
             if let Some(result) = report::result(step) {
                 self.ui.data(&format!("node/{} {result}", job.scene.name));
@@ -159,6 +166,7 @@ impl Permitted<'_> {
         let words: Vec<&str> = [vec!["release", &held.address, &url], manifests].concat();
         self.act(scene, &words, b"").await.map(drop).map_err(|error| {
             error
+                .reworded(|text| format!("cannot release the address {}: {text}", held.address))
                 .hint(match held.keeper {
                     Some(_) => held.hint(),
                     None => format!("first let another control plane node serve {}", held.address),

@@ -78,9 +78,20 @@ impl Watcher for Lines<'_> {
             [] => "no pod left".to_owned(),
             states => states.join(", "),
         };
-        let at_work = |state: NodeState| !state.is_drained() && !state.has_failed() && state != NodeState::Queued;
+        // The step of a caller says itself what it waits for.
+        let at_work = |state: NodeState| {
+            !state.is_drained() && !state.has_failed() && !matches!(state, NodeState::Queued | NodeState::RunningStep)
+        };
         let nodes = state.node_rows().into_iter().filter(|node| at_work(node.state));
         let nodes: Vec<String> = nodes.map(|n| format!("{} {}", escape(&n.name), n.state)).collect();
+        if nodes.is_empty()
+            && state
+                .node_rows()
+                .iter()
+                .any(|node| node.state == NodeState::RunningStep)
+        {
+            return;
+        }
         let after = human(state.now() - state.started());
         self.ui
             .paragraph(&format!("after {after}: {left} ({})", nodes.join(", ")));

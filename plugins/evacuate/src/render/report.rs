@@ -9,7 +9,7 @@ use upkeep::{
 
 use super::{moves::Move, short};
 use crate::{
-    engine::{OwnCordon, State, event::Outcome, human, states::NodeState},
+    engine::{OwnCordon, PodRow, State, event::Outcome, human, states::NodeState},
     rules::{commands, options::Verb},
 };
 
@@ -115,6 +115,33 @@ pub fn show(
             ));
         }
     }
+    show_remains(
+        ui,
+        state,
+        state.pod_rows().into_iter().chain(state.staying_rows()).collect(),
+    );
+    if matches!(outcome, Outcome::Deadline | Outcome::Interrupted) {
+        ui.paragraph(&format!("{} {}", styles.bad("error:"), outcome.why()));
+    }
+}
+
+/// The report of a drain within a larger operation: where pods went, and which ones hold it up.
+pub fn show_part(ui: &Ui, state: &State, moves: &[Move<'_>], complete: bool) {
+    for node in state.node_rows().iter().filter(|node| node.state.is_drained()) {
+        let gone: Vec<&Move<'_>> = moves.iter().filter(|m| m.departed.node == node.name).collect();
+        if !gone.is_empty() {
+            let to: String = if complete { destinations(&gone) } else { String::new() };
+            ui.paragraph(&format!(
+                "{} left {}{to}",
+                plural(gone.len(), "pod"),
+                escape(&node.name)
+            ));
+        }
+    }
+    show_remains(ui, state, state.pod_rows());
+}
+
+fn show_remains(ui: &Ui, state: &State, left: Vec<PodRow>) {
     for deployment in state.surging() {
         ui.warning(&format!(
             "{deployment} may still be scaled up; re-run with --surge to continue, or with --uncordon to undo it"
@@ -128,8 +155,6 @@ pub fn show(
             commands::restore(&node)
         ));
     }
-    let mut left = state.pod_rows();
-    left.extend(state.staying_rows());
     if !left.is_empty() {
         const SHOWN: usize = 40;
         let more = left.len().saturating_sub(SHOWN);
@@ -145,9 +170,6 @@ pub fn show(
         if more > 0 {
             ui.status(&format!("... and {more} more"));
         }
-    }
-    if matches!(outcome, Outcome::Deadline | Outcome::Interrupted) {
-        ui.paragraph(&format!("{} {}", styles.bad("error:"), outcome.why()));
     }
 }
 

@@ -115,6 +115,8 @@ pub struct Settings {
     pub verb: Verb,
     /// Whether the caller runs a step of its own on drained nodes.
     pub has_step: bool,
+    /// Whether the run is a part of a larger operation, which reports a failure and the next step itself.
+    pub is_part: bool,
     /// Seed of the jitter.
     pub seed: u64,
 }

@@ -2,6 +2,7 @@
 //!
 //! They are decided again before each step that can do harm. So a second run continues, and each check is fresh.
 
+pub mod ending;
 mod identity;
 pub mod images;
 pub mod join;
