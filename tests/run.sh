@@ -72,6 +72,7 @@ report_skips() {
 [ -z "${KUBE:-}" ] || [ $is_short = 0 ] || set -- --test evacuate --test finalize
 # The servers of the named test programs, or of all.
 mapfile -t parts < <(grep -oP -- '--test[ =]\K\S+' <<<"$*" | sed -E '/^(evacuate|finalize)$/!s/.*/test/')
+[ $# -gt 0 ] || parts=(main)
 runner="target.'cfg(unix)'.runner = ['$here/run.sh', '--save']"
 "$here/testbed/build.sh" "${parts[@]}" 2>&1 | cat >&2 |
 	"${CARGO:-cargo}" test --locked --workspace --no-fail-fast --config "$runner" "$@"

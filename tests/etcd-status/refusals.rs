@@ -6,7 +6,8 @@ use testsupport::{DEFAULT_TIMEOUT, Etcd, Stacked, wait_for};
 use crate::{kit::*, kubernetes::through, operations::healthy};
 
 on_each_release!(v3_5: "etcd-3.5.21", the_members_of_cluster_api_are_refused, a_split, corrupt_data, an_update_of_a_learner);
-on_each_release!(v3_6: "etcd-3.6.5", the_members_of_cluster_api_are_refused, a_split, corrupt_data, an_update_of_a_learner);
+on_each_release!(v3_6: "etcd", the_members_of_cluster_api_are_refused, a_split);
+on_each_release!(v3_6_5: "etcd-3.6.5", the_members_of_cluster_api_are_refused, a_split, corrupt_data, an_update_of_a_learner);
 
 fn the_members_of_cluster_api_are_refused(release: &str) {
     let stacked = Stacked::over(healthy(release));

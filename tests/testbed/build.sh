@@ -11,11 +11,12 @@
 #
 # Without an argument, it builds what all tests need, but not the drills. Arguments choose other parts:
 #
+#   main                         what `make test` starts: only one release of etcd
 #   evacuate, finalize           what the tests of one plugin start
 #   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
 #   new, old                     the hosts of the kubeadm clusters; old needs micromamba or conda
 #   cilium, velero               what only a few drills need
-#   previous                     version 0.3.0 of the plugins, from the history of this repository
+#   previous                     version 0.4.0 of the plugins, from the history of this repository
 #   lint                         installs shellcheck
 #   gate                         the releases of etcd before and after each change of its rules
 set -euo pipefail
@@ -338,15 +339,16 @@ for part in "${@:-test}"; do
 		chosen+=" $ciliums"
 		;;
 	lint) command -v shellcheck >/dev/null || install shellcheck || true && exit ;;
-	previous) "$here/previous.sh" "$bin/previous" ;;
+	previous) "$here/previous.sh" "$bin/plugins-0.4.0" ;;
 	velero) chosen+=" velero velero-aws gofakes3" ;;
-	test)
+	test | main)
 		prepare_hosts
 		prepare_etcd_faults
 		install_tool bpftool bpftool "remove BPF programs from cgroups"
 		install_tool ping iputils-ping "send packets between pods"
 		install_tool busybox busybox "run the scripts for nodes with its shell"
-		chosen+=" $control_plane $etcds etcd-3.4 krew validate-krew-manifest"
+		chosen+=" $control_plane etcdctl etcdutl krew validate-krew-manifest"
+		[ "$part" = main ] || chosen+=" $etcds etcd-3.4"
 		[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl $calicos cni-bridge $cni_plugins"
 		! prepare_nodes || chosen+=" $nodes containerd-1.6"
 		;;
