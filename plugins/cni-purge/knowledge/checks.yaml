@@ -103,7 +103,7 @@
   sources: [https://github.com/projectcalico/calico/issues/7835, https://github.com/cilium/cilium/issues/34289]
 
 - id: C09
-  title: Pods that cannot stop
+  title: Pods cannot stop, or get no address
   levels: INFO, WARN, CRIT
   meaning: >-
     The container runtime cannot remove the network of a pod, because the CNI plugin fails. The kubelet tries it again for ever,

@@ -79,6 +79,7 @@ pub fn problems(scene: &Scene<'_>) -> Vec<Problem> {
 pub fn amend(scene: &Scene<'_>, found: &mut Found) {
     failing::add_errors(scene, found);
     cidrs::add_new_pool(scene, found);
+    steps::add_restart(scene, found);
 }
 
 /// The comparisons that a node needs, and whose tool has failed there.

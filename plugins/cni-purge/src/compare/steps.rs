@@ -14,7 +14,8 @@ use crate::{
     diagnosis::Problem,
     facts::Family,
     remedy::Remedy,
-    survey::{Config, Pod},
+    survey::{Component, Config, Pod},
+    topic::Found,
 };
 
 pub fn on_pod(verb: &str, pod: &Pod, more: &[&str]) -> String {
@@ -27,6 +28,26 @@ pub fn restart(pod: &Pod) -> String {
         pod.component.map_or("it", |component| component.name()),
         on_pod("kubectl delete", pod, &[])
     )
+}
+
+/// The library knows no pods, so its advice lacks the command. With two CNIs, the pod could be the wrong one.
+pub fn add_restart(scene: &Scene<'_>, found: &mut Found) {
+    let hint: Option<&String> = found.hint.as_ref().filter(|hint| hint.contains("restart the pod of"));
+    let Some((node, hint)) = found.nodes.first().zip(hint) else {
+        return;
+    };
+    let is_agent = |pod: &&Pod| {
+        matches!(
+            pod.component,
+            Some(Component::Flannel | Component::Calico | Component::Agent)
+        )
+    };
+    if let [pod] = Vec::from_iter(scene.pods_on(node).filter(is_agent))[..] {
+        found.finding.hint = Some(format!(
+            "{hint}; for node {node}: '{}'",
+            on_pod("kubectl delete", pod, &[])
+        ));
+    }
 }
 
 /// For the first few. A deletion ignores budgets, and loses what a pod without a controller has.

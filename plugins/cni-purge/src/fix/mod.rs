@@ -10,12 +10,13 @@ use upkeep::{
     Exit, Result,
     access::Right,
     maintenance::Maintenance,
-    ui::{escape, plural},
+    ui::{Ui, escape, plural},
 };
 
 use crate::{
     access::Access,
     change::{Changer, Permitted},
+    diagnosis::Diagnosis,
     doctor::Doctor,
     render::{doctor::Repaired, purge::nodes},
     survey::Survey,
@@ -43,6 +44,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
     for repair in &repairs {
         rows.push(changer.preview(repair, &mut rights).await?);
     }
+    show_causes(ui, &diagnosis);
     let (count, mut proof) = (show(&doctor, &rows), None);
     if count > 0
         && let Some(changer) = changer
@@ -70,6 +72,15 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance) -> 
         ui.note("--fix has no repair for these findings: follow their hints");
     }
     doctor.show(access, diagnosis, Some(&rows), proof).await
+}
+
+/// A finding that is repaired is missing from the last report.
+fn show_causes(ui: &Ui, diagnosis: &Diagnosis) {
+    for found in &diagnosis.findings {
+        if diagnosis.repairs.iter().any(|repair| repair.id == found.id) {
+            ui.paragraph(&escape(&format!("{}: {}", found.id, found.evidence)));
+        }
+    }
 }
 
 /// Returns how many it can make.
