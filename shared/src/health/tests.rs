@@ -13,7 +13,7 @@ struct Recorded {
 
 impl Recorded {
     fn open(name: &str) -> Self {
-        let text: String = fs::read_to_string(format!("../tests/readings/{name}.json")).unwrap();
+        let text: String = fs::read_to_string(format!("../tests/fuzz/inputs/health/{name}.json")).unwrap();
         let (own, others) = serde_json::from_str(&text).unwrap();
         Self { own, others }
     }

@@ -30,7 +30,10 @@ use std::time::Duration;
 
 use kubectl_finalize::rewrite_plan;
 use rustls::pki_types::UnixTime;
-use upkeep::tls::{self, Shown, Trust};
+use upkeep::{
+    health::{Diagnosis, Reading, View},
+    tls::{self, Shown, Trust},
+};
 use upkeep_cni::facts;
 use upkeep_etcd::metrics::Metrics;
 
@@ -49,6 +52,7 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
         "machine" => |input: &[u8]| evacuate::parse_machine(&hosts::framed(input)),
         "control-plane" => |input: &[u8]| etcd_status::parse_machine(&hosts::framed(input)),
         "probe" => probed,
+        "health" => health,
         "metrics" => metrics,
         "certificates" => certificates,
         "plans" => plans,
@@ -61,6 +65,16 @@ fn probed(input: &[u8]) -> bool {
     survey::HostFacts::parse(&output);
     let node = probe::parse::node("w1", &output, &probe::facts::Targets::default());
     !probe::parse::filters(&output).drops.is_empty() && !node.stack.routes.is_empty()
+}
+
+/// The readings of a node and of others, as `-v=10` prints them.
+fn health(input: &[u8]) -> bool {
+    let Ok((own, others)) = serde_json::from_slice::<(Reading, Vec<Reading>)>(input) else {
+        return false;
+    };
+    let fault = Diagnosis::of(&own, &others, &View::default()).fault;
+    assert!(fault.is_none_or(|fault| !fault.summary.is_empty()));
+    true
 }
 
 fn metrics(input: &[u8]) -> bool {
