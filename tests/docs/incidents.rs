@@ -22,10 +22,19 @@ fn a_drill_runs_each_command() {
         let mut calls = drills
             .split("documented(")
             .skip(1)
-            .chain(drills.split(".incident(").skip(1));
+            .chain(drills.split("incident(").skip(1));
         assert!(
             calls.any(|call| call.trim_start().starts_with(&format!("{line:?}"))),
             "no drill runs {line:?}"
         );
+    }
+}
+
+#[test]
+fn the_index_has_each_incident() {
+    for page in ["docs/incidents.md", "docs/incidents.zh-CN.md"].map(read) {
+        for title in page.lines().filter_map(|line| line.strip_prefix("### ")) {
+            assert!(page.contains(&format!("* [{title}](#")), "{title}");
+        }
     }
 }

@@ -24,7 +24,14 @@ fn outline(text: &str) -> Outline {
     let link = regex::Regex::new(r"\]\(([^)\s]+)\)").unwrap();
     let mut links: Vec<String> = link
         .captures_iter(text)
-        .map(|found| found[1].replace(".zh-CN", ""))
+        // Headings of the same page are translated.
+        .map(|found| {
+            if found[1].starts_with('#') {
+                "#".to_owned()
+            } else {
+                found[1].replace(".zh-CN", "")
+            }
+        })
         .collect();
     // Each leads to the other.
     links.retain(|link| !link.starts_with("README"));

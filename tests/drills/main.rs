@@ -15,6 +15,7 @@ mod network;
 mod nodes;
 mod objects;
 mod results;
+mod screen;
 mod site;
 mod upgrade;
 

@@ -84,7 +84,7 @@ impl Results {
         }
     }
 
-    /// As Markdown, for `docs/drills.md`.
+    /// As Markdown.
     pub fn table(&self, chosen: &[(&str, &Drill)]) -> String {
         let columns = Vec::from_iter(
             CLUSTERS

@@ -123,8 +123,13 @@ impl Site {
 
     /// `line` follows `kubectl`.
     pub fn command(&self, line: &str) -> Command {
+        self.as_its_user(line, &format!("exec kubectl {line}"))
+    }
+
+    /// `script` runs `line`.
+    pub fn as_its_user(&self, line: &str, script: &str) -> Command {
         eprintln!("\n$ kubectl {line}");
-        let mut command = self.shell(&format!("exec kubectl {line}"));
+        let mut command = self.shell(script);
         if let Some((_, user, _)) = USERS.iter().find(|(start, ..)| line.starts_with(start)) {
             command.env("KUBECONFIG", self.cluster.dir().join(format!("{user}.kubeconfig")));
         }
@@ -145,10 +150,20 @@ impl Site {
     /// A command of `docs/incidents.md`. `values` replace its words in capitals, and answer its questions.
     #[track_caller]
     pub fn incident(&self, line: &str, values: &str) -> Ran {
-        let command: String = documented(line, values);
+        self.with_budget(line, || self.run(&documented(line, values)))
+    }
+
+    /// The same in a terminal, for a screen of the manual.
+    #[track_caller]
+    pub fn shown_incident(&self, line: &str, values: &str, screen: &str) -> Ran {
+        self.with_budget(line, || self.show(screen, &documented(line, values)))
+    }
+
+    #[track_caller]
+    fn with_budget(&self, line: &str, run: impl FnOnce() -> Ran + Send) -> Ran {
         match line.starts_with("evacuate") && !line.contains("--powered-off") {
-            true => budget::kept(self, || self.run(&command)),
-            false => self.run(&command),
+            true => budget::kept(self, run),
+            false => run(),
         }
     }
 

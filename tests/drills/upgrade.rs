@@ -1,6 +1,6 @@
-//! Version 0.3.0 begins an operation and is killed. This version finishes it.
+//! Version 0.4.0 begins an operation and is killed. This version finishes it.
 //!
-//! `UPKEEP_RECORD=1` saves what it has stored in `tests/stored/format-3`.
+//! `UPKEEP_RECORD=1` saves what it has stored in `tests/stored/format-4`.
 
 use std::{env, fs};
 
@@ -18,11 +18,11 @@ use crate::{
 
 fn begin(site: &Site, line: &str, last: &str) {
     let mut live = Live::start(site.shell(&format!(
-        "PATH={}/previous:$PATH exec kubectl {line}",
+        "PATH={}/plugins-0.4.0:$PATH exec kubectl {line}",
         site.cluster.setting("BIN")
     )));
     live.wait_for(last);
-    eprintln!("\n$ kubectl {line}, of 0.3.0\n{}", live.said());
+    eprintln!("\n$ kubectl {line}, of 0.4.0\n{}", live.said());
 }
 
 fn record(site: &Site, name: &str, content: &str) {
@@ -30,7 +30,7 @@ fn record(site: &Site, name: &str, content: &str) {
     if env::var_os("UPKEEP_RECORD").is_some() {
         let content: String = content.replace(site.state.path().to_str().unwrap(), "/home/ops/.local/state");
         fs::write(
-            format!("{}/../stored/format-3/{name}", env!("CARGO_MANIFEST_DIR")),
+            format!("{}/../stored/format-4/{name}", env!("CARGO_MANIFEST_DIR")),
             content,
         )
         .unwrap();
@@ -65,6 +65,12 @@ pub fn reboot_and_reset(site: &Site) {
         assert_reset(site, "w1");
         site.rejoin("w1");
     });
+    restoring(site, || {
+        site.sh("w1", "systemctl stop kubelet; rm /var/lib/kubelet/pki/kubelet-client*");
+        site.admin("kubectl delete pods --field-selector=spec.nodeName=w1 --wait=false");
+        begin(site, &site.rejoin_line("w1"), "node/w1 reset");
+        site.rejoin("w1").says("node/w1 uncordoned");
+    });
 }
 
 pub fn restore(site: &Site) {
@@ -75,6 +81,11 @@ pub fn restore(site: &Site) {
         site,
         "restore.json",
         &site.sh("cp1", "cat /etc/kubernetes/kubectl-upkeep/restore.json"),
+    );
+    record(
+        site,
+        "nodes.jsonl",
+        &site.admin("cat $XDG_STATE_HOME/*/etcd-status/nodes.jsonl"),
     );
     site.run(&line).expect(0).says("restore finished");
 }
@@ -91,6 +102,6 @@ pub fn move_to_cilium(site: &Site) {
             "kubectl -n kube-system get ciliumnodeconfig/kubectl-cni-purge ippool/kubectl-cni-purge-0 node/w1 -o json",
         ),
     );
-    site.run(&line).expect(0).says("cannot compare");
+    site.run(&line).expect(0).says("connections: no difference");
     assert_moved(site);
 }

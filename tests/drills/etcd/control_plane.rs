@@ -95,6 +95,8 @@ pub fn renewal(site: &Site) {
 }
 
 pub fn after_a_boot(site: &Site) {
+    // As the manual advises: the status saves the nodes.
+    site.run("etcd-status");
     on_all(site, &format!("{SWAP}; {RESTART}"));
     site.broken("api");
     until("the cause", || {
@@ -103,7 +105,17 @@ pub fn after_a_boot(site: &Site) {
             .stdout
             .contains("because swap is on")
     });
-    recover(site).says("swap turned off");
+    let refused: Ran = site.in_terminal("get nodes").expect(1);
+    let repaired: Ran = site.in_terminal("etcd-status recover --sudo --yes").expect(0);
+    site.works_at_once();
+    site.record(
+        "recover",
+        &[
+            &refused,
+            repaired.says("swap turned off"),
+            &site.in_terminal("get nodes").expect(0),
+        ],
+    );
     on_all(
         site,
         "sed -i 's/failSwapOn: true/failSwapOn: false/' /var/lib/kubelet/config.yaml",

@@ -47,9 +47,12 @@ pub fn dead(site: &Site) {
     site.damage("cp3");
     site.broken("etcd");
     let ran = site
-        .incident("etcd-status replace OLD NEW --sudo", "cp3 cp3 --yes")
+        .shown_incident("etcd-status replace OLD NEW --sudo", "cp3 cp3 --yes", "replace")
         .expect(0);
-    assert!(ran.stdout.starts_with("member/cp3 removed"));
+    assert_eq!(
+        ran.stdout.lines().find(|line| line.starts_with("member/")),
+        Some("member/cp3 removed")
+    );
     assert_eq!(site.sh("cp3", "cat /var/lib/etcd/member-before-*/snap/db"), "damaged\n");
 }
 

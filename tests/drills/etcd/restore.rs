@@ -106,9 +106,10 @@ pub fn damaged_log(site: &Site) {
     );
     site.broken("etcd");
     site.etcd("recover").expect(3).says("recover --from=cp1");
-    site.incident(
+    site.shown_incident(
         "etcd-status recover --from=NODE --sudo",
         &format!("--from=cp1 --confirm=cp1 {}", site.addresses()),
+        "restore",
     )
     .expect(0)
     .says("it lacks what only its log has");

@@ -51,6 +51,10 @@ pub fn seeds(site: &Site) {
         let mut dice = Dice(seed);
         let node: &str = dice.pick(&["cp1", "w1", "w2"]);
         let damage: Damage = Damage::choose(site, node, &mut dice);
+        if std::env::var_os("BY_HAND").is_some() {
+            by_hand(site, node, &damage);
+            continue;
+        }
         eprintln!("\nseed {seed} on {node}: {}", damage.apply);
         site.mark();
         site.sh(node, &damage.apply);
@@ -71,6 +75,20 @@ pub fn seeds(site: &Site) {
     }
     eprintln!("\nscores: {scores:?}");
     assert_eq!(scores.get(&Score::AllClear), None);
+}
+
+/// You repair the cluster, and learn the damage only afterwards.
+fn by_hand(site: &Site, node: &str, damage: &Damage) {
+    site.mark();
+    site.sh(node, &damage.apply);
+    if site.works_within(tolerated(node)) {
+        site.sh(node, &damage.undo);
+    } else {
+        println!("The cluster is broken. Repair it, and press Enter.");
+        std::io::stdin().read_line(&mut String::new()).unwrap();
+        println!("The damage on {node} was: {}", damage.apply);
+    }
+    assert!(site.works_within(60), "the cluster does not work");
 }
 
 fn score(site: &Site, node: &str, damage: &Damage) -> Score {

@@ -19,10 +19,13 @@ pub fn kernel(site: &Site) {
             "sysctl -p /etc/sysctl.conf -r ip_forward | grep '= 1'; test -L /etc/sysctl.d/99-sysctl.conf",
         )
     };
+    // Otherwise the probe starts a pod, whose plugin `bridge` turns forwarding on.
+    site.run_pod("w1");
     turn_off();
     site.follow(&site.cause("--probe", "/etc/sysctl.conf:"));
     lasts();
     turn_off();
+    site.show("doctor", "cni-purge doctor --probe --sudo").expect(1);
     let dns: String = site.dns_node();
     site.sh(&dns, UNLOAD);
     site.fix("C16");
@@ -31,6 +34,7 @@ pub fn kernel(site: &Site) {
         &dns,
         "grep -r br_netfilter /etc/modules-load.d; grep -r bridge-nf-call-iptables=1 /etc/sysctl.d",
     );
+    site.admin("kubectl delete pod/lone");
 }
 
 /// A restart of the network deletes what it does not know.

@@ -69,12 +69,18 @@ pub fn probe(site: &Site) {
 pub fn moved_plugins(site: &Site) {
     site.sh("w1", "mkdir /etc/cni/bin; mv /opt/cni/bin/* /etc/cni/bin");
     site.broken("pods");
-    fix(site).says("C02 fixed");
+    site.show("fix", "cni-purge doctor --fix --sudo --yes")
+        .expect(0)
+        .says("C02: node w1")
+        .says("C02 fixed");
     site.judge("");
     site.sh(
         "w1",
         "cp --remove-destination /etc/cni/bin/* /opt/cni/bin; rm -r /etc/cni/bin",
     );
+    site.sh("w1", "truncate -s 20 /etc/cni/net.d/*.conflist");
+    site.follow(&site.cause("", "C13"));
+    site.wait_healthy();
 }
 
 /// The roles that version 0.3.0 has asked for allow neither a pod nor a lock.

@@ -10,14 +10,17 @@ use crate::{
 
 /// Runs the command for the CNI of this cluster, and asserts that nothing of it is left.
 #[track_caller]
-fn remove(site: &Site, line: &str) -> Ran {
+fn remove(site: &Site, line: &str, screen: Option<&str>) -> Ran {
     let (cni, pattern) = if site.is_old {
         ("flannel", "flannel|cni0|cbr0")
     } else {
         ("calico", "cali|bird")
     };
     site.may_change(cni);
-    let ran: Ran = site.run(&line.replace("calico", cni)).expect(0);
+    let line: String = line.replace("calico", cni);
+    let ran: Ran = screen
+        .map_or_else(|| site.run(&line), |name| site.show(name, &line))
+        .expect(0);
     for node in &site.nodes {
         let state: &str = "iptables-save; ip route; ls /sys/class/net /etc/cni/net.d /run /var/lib/cni/*; ps -eo comm";
         assert_eq!(
@@ -58,7 +61,8 @@ fn install_again(site: &Site) {
 }
 
 pub fn installed(site: &Site) {
-    remove(site, &documented("cni-purge calico --sudo", "--yes"));
+    site.show("list", "cni-purge list --sudo").expect(0).says("Active");
+    remove(site, &documented("cni-purge calico --sudo", "--yes"), Some("remove"));
     install_again(site);
 }
 
@@ -73,7 +77,11 @@ pub fn deleted_first(site: &Site) {
     site.sh("w1", "rm -f /run/flannel/subnet.env");
     site.broken("pods");
     site.admin("kubectl delete pods -l app=web --wait=false");
-    remove(site, &documented("cni-purge calico --rescue --sudo", "--yes"));
+    remove(
+        site,
+        &documented("cni-purge calico --rescue --sudo", "--yes"),
+        Some("rescue"),
+    );
     install_again(site);
 }
 
@@ -86,7 +94,10 @@ pub fn one_of_two(site: &Site) {
     site.incident("cni-purge doctor --sudo", "")
         .expect(1)
         .says("ignores 20-next.conflist");
-    let said: String = budget::kept(site, || remove(site, &documented("cni-purge calico --sudo", "--yes"))).stdout;
+    let said: String = budget::kept(site, || {
+        remove(site, &documented("cni-purge calico --sudo", "--yes"), None)
+    })
+    .stdout;
     assert!(said.find("w1 cordoned").unwrap() < said.find("cp1 cordoned").unwrap());
     site.cluster.wait_web();
     assert_served(site);
@@ -131,7 +142,7 @@ metadata: {name: calico-node, namespace: calico-system, finalizers: [tigera.io/c
         site.paste(&(ran.hint(&format!("kubectl finalize {kind}")) + " --force-up-to=strip --yes"))
             .expect(0);
     }
-    remove(site, "cni-purge calico --rescue --sudo --yes");
+    remove(site, "cni-purge calico --rescue --sudo --yes", None);
     install_again(site);
 }
 

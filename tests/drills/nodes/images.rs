@@ -43,7 +43,7 @@ pub fn add(site: &Site, names: &[&str]) {
 
 pub fn prune(site: &Site) {
     let prune = |node: &str| {
-        site.incident("evacuate NODE --prune-images --sudo", &format!("{node} --yes"))
+        site.shown_incident("evacuate NODE --prune-images --sudo", &format!("{node} --yes"), "prune")
             .expect(0)
     };
     if site.is_old {

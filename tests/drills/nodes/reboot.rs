@@ -31,7 +31,10 @@ pub fn rebooting(site: &Site, nodes: &str, work: impl FnOnce() + Send) {
 
 pub fn worker(site: &Site) {
     rebooting(site, "w1", || {
-        drop(site.incident("evacuate NODE --reboot --sudo", "w1 --yes").expect(0))
+        drop(
+            site.shown_incident("evacuate NODE --reboot --sudo", "w1 --yes", "reboot")
+                .expect(0),
+        )
     });
 }
 
@@ -45,7 +48,9 @@ pub fn only_control_plane(site: &Site) {
 }
 
 pub fn shutdown(site: &Site) {
-    let ran = site.incident("evacuate NODE --shutdown --sudo", "w1 --yes").expect(0);
+    let ran = site
+        .shown_incident("evacuate NODE --shutdown --sudo", "w1 --yes", "shutdown")
+        .expect(0);
     assert!(!site.cluster.host("w1").is_on());
     site.judge("w1");
     site.power_on("w1");

@@ -73,7 +73,9 @@ pub fn by_itself(site: &Site) {
             openssl x509 -req -CA ca.crt -CAkey ca.key -days -1; cat /run/key",
     );
     with_restart(site, &format!("echo '{expired}' >{CERTIFICATE}"));
-    repair(site).expect(0).says("its client certificate has expired");
+    site.show("repair", "evacuate w1 --repair --sudo --yes")
+        .expect(0)
+        .says("its client certificate has expired");
     site.sh(
         "w1",
         &format!(
@@ -175,9 +177,17 @@ pub fn rejoin(site: &Site) {
     // Their budget allows no eviction while two of them are not Ready.
     site.admin("kubectl delete pods --field-selector=spec.nodeName=w1 --wait=false");
     let failed: Ran = site.evacuate(&format!("w1 --rejoin {JOIN},Diagnosis")).expect(4);
+    assert_eq!(
+        failed.stderr.lines().filter(|line| line.starts_with("error:")).count(),
+        1
+    );
+    for noise in ["pods gone", "NotStarted", "--skip-wait", "--uncordon"] {
+        failed.says_nothing_of(noise);
+    }
     site.follow_hint(
         "w1",
         failed
+            .says("state: node/w1 is reset, and has not joined")
             .says("keeps its flags --allow-privileged=true")
             .says("does not know a flag"),
     );

@@ -63,11 +63,13 @@ pub fn restoring(site: &Site, work: impl FnOnce()) {
 pub fn worker(site: &Site) {
     site.evacuate("w1 --rejoin").expect(0).says("Already Ready");
     restoring(site, || {
-        site.incident("evacuate NODE --reset --sudo", "w1 --yes").expect(0);
+        site.shown_incident("evacuate NODE --reset --sudo", "w1 --yes", "reset")
+            .expect(0);
         assert_reset(site, "w1");
         site.judge("w1");
         site.evacuate("w1 --reset --yes").expect(0);
-        site.evacuate(&format!("w1 --rejoin {JOIN}")).expect(0);
+        site.show("rejoin", &format!("evacuate w1 --rejoin --sudo {JOIN}"))
+            .expect(0);
     });
 }
 
@@ -160,13 +162,11 @@ pub fn refused(site: &Site) {
     mount("data");
     site.follow_hint("w1", &site.refuses("w1 --reset", "a mounted volume"));
     mount("plugins/kubernetes.io/csi/disk/globalmount");
+    let stopped = site.evacuate("w1 --reset --yes --step-timeout=3s").expect(4);
     site.follow_hint(
         "w1",
-        site.evacuate("w1 --reset --yes --step-timeout=3s")
-            .expect(4)
-            .says("node/w1 drained")
-            .says("a mounted volume"),
+        stopped.says("state: node/w1 stays cordoned").says("a mounted volume"),
     );
     assert_eq!(sh("test -e /etc/kubernetes/kubelet.conf; cat /srv/data"), "kept\n");
-    site.run("evacuate w1 --uncordon").expect(0);
+    site.paste(&stopped.hint("kubectl evacuate w1 --uncordon")).expect(0);
 }

@@ -132,9 +132,9 @@ pub fn show_part(ui: &Ui, state: &State, moves: &[Move<'_>], complete: bool) {
         if !gone.is_empty() {
             let to: String = if complete { destinations(&gone) } else { String::new() };
             ui.paragraph(&format!(
-                "{} left {}{to}",
-                plural(gone.len(), "pod"),
-                escape(&node.name)
+                "{}: {} gone{to}",
+                escape(&node.name),
+                plural(gone.len(), "pod")
             ));
         }
     }

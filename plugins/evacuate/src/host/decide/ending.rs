@@ -39,7 +39,7 @@ impl Progress {
     /// It follows `node/NAME`.
     pub fn state(self) -> Option<&'static str> {
         Some(match self.last? {
-            (Step::BeforeReboot, _) => "has run --before-reboot, and was not rebooted or shut down",
+            (Step::BeforeReboot, _) => "is still on; --before-reboot may have changed it",
             (Step::Reboot, Reached::Start) => "may be rebooting",
             (Step::Reboot, Reached::End) | (Step::AwaitBoot, Reached::Start) => {
                 "was told to reboot, and has not passed the checks since"
