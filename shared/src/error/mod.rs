@@ -205,13 +205,13 @@ mod tests {
         assert!(
             Error::failed("x")
                 .rerun_hint()
-                .unwrap()
+                .unwrap_or_default()
                 .starts_with("after you have fixed")
         );
         assert!(
             Error::new(Exit::Interrupted, "x")
                 .rerun_hint()
-                .unwrap()
+                .unwrap_or_default()
                 .starts_with("re-run")
         );
         for error in [

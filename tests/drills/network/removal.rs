@@ -53,7 +53,9 @@ fn install_again(site: &Site) {
     });
     site.purge("doctor")
         .expect(1)
-        .says("the network is not ready")
+        .says("nodes are NotReady (C33)")
+        .says_nothing_of("according to Events")
+        .says_nothing_of("=NODE")
         .says("there is no CNI configuration")
         .says_nothing_of("start its DaemonSet");
     site.admin("kubectl apply --server-side -f network.yaml");

@@ -117,8 +117,13 @@ fn task_words(task: &Task) -> (String, String) {
         Task::Upload(record) => both(&format!("store a copy of {}", record.from), "snapshot uploaded"),
         Task::Restore(record) => (
             format!(
-                "move the data of etcd aside, and restore {}; the revision rises by {}",
-                record.from, record.bump
+                "move the data of etcd aside, and restore {}{}",
+                record.from,
+                if record.bump == 0 {
+                    String::new()
+                } else {
+                    format!("; the revision rises by {}", record.bump)
+                }
             ),
             format!(
                 "data restored; any old data are in member-before-{} in the data directory",

@@ -228,6 +228,10 @@ pub fn report<'n>(
         let Problem { level, text, hint } = problem;
         let (word, hint) = match nodes.as_slice() {
             [node] => ("node", commands::for_node(&hint, node)),
+            [first, ..] if commands::for_node(&hint, first) != hint => (
+                "nodes",
+                commands::for_node(&hint, first) + "; do the same for the other nodes",
+            ),
             _ => ("nodes", hint),
         };
         Finding {

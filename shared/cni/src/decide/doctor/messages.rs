@@ -206,17 +206,18 @@ fn is_over(context: &Context<'_>, error: &PodError, known: &Known) -> bool {
             .plugin_file(name.trim_matches(['"', '\\']))
             .is_some_and(|(_, file)| file.is_executable);
     }
-    let mut cnis = context.catalogue.cnis();
-    // These messages name a file of the CNI.
-    let entry = cnis.find(|entry| known.id == "C08" && known.parts[0].contains(&entry.name));
-    entry.is_some_and(|entry| {
+    context.catalogue.cnis().any(|entry| {
         let is_unused = |local: &Local| {
             local.files.contains_key(&local.runtime.config_folder)
                 && !used(local).any(|plugin| entry.plugins.contains(&plugin.kind))
         };
         let is_removed =
-            context.is_installed(entry) == Some(false) && context.local(&error.node).is_some_and(is_unused);
-        is_removed || context.agents(entry).any(|agent| agent.ready_on.contains(&error.node))
+            || context.is_installed(entry) == Some(false) && context.local(&error.node).is_some_and(is_unused);
+        // These messages name a file of the CNI.
+        if known.id == "C08" && known.parts[0].contains(&entry.name) {
+            return is_removed() || context.agents(entry).any(|agent| agent.ready_on.contains(&error.node));
+        }
+        known.meaning.contains(&entry.title) && is_removed() && context.in_use().is_none()
     })
 }
 
