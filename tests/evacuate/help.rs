@@ -389,7 +389,7 @@ fn help_of_all_flags() {
 
     Exit codes:
       0 done   1 failed   2 usage   3 refused, nothing was changed   4 incomplete, the rest is listed
-      5 --timeout expired   130 interrupted   143 terminated
+      5 --timeout or --step-timeout expired   130 interrupted   143 terminated
     "#);
 }
 

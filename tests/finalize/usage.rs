@@ -280,7 +280,7 @@ fn the_short_help() {
           --dry-run=client      Show what would happen, and change nothing
       -y, --yes                 Do not ask for confirmation
       -o, --output=json|yaml    Print one document for programs
-          --help                Show all commands, flags and exit codes
+          --help                Show all flags; after a command, its own page
     Cluster flags, as in kubectl: --kubeconfig, --context, --as and the others
     --- stderr
     --- exit Some(0)
