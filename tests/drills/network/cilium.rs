@@ -204,7 +204,7 @@ pub fn from_flannel(site: &Site) {
         .expect(3);
     install(site);
     let ran = site
-        .shown_incident("cni-purge flannel --replace-with=cilium --sudo", "--yes", "migration")
+        .incident("cni-purge flannel --replace-with=cilium --sudo", "--yes")
         .expect(0);
     assert_served(site);
     site.admin(&ran.hint("kubectl delete namespace"));
