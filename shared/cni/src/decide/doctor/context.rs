@@ -230,7 +230,10 @@ pub fn report<'n>(
             [node] => ("node", commands::for_node(&hint, node)),
             [first, ..] if commands::for_node(&hint, first) != hint => (
                 "nodes",
-                commands::for_node(&hint, first) + "; do the same for the other nodes",
+                format!(
+                    "for {first}, and likewise for the others: {}",
+                    commands::for_node(&hint, first)
+                ),
             ),
             _ => ("nodes", hint),
         };
@@ -273,7 +276,10 @@ mod tests {
         );
         let said: Vec<&str> = findings.iter().map(|finding| finding.evidence.as_str()).collect();
         assert_eq!(said, ["nodes a, b: x", "node c: y"]);
-        assert_eq!(findings[0].hint.as_deref(), Some("kubectl get node NODE"));
+        assert_eq!(
+            findings[0].hint.as_deref(),
+            Some("for a, and likewise for the others: kubectl get node a")
+        );
         assert_eq!(findings[1].hint.as_deref(), Some("kubectl get node c"));
         assert_eq!(findings[0].nodes, ["a", "b"]);
     }
