@@ -15,7 +15,7 @@ const COLUMNS: u16 = 80;
 const ROWS: u16 = 500;
 
 impl Site {
-    /// As [`Site::run`], for the screen with this name. `stdout` is the screen, and `stderr` the same on one line.
+    /// Runs and records the screen with this name. `stdout` is the screen, and `stderr` the same on one line.
     pub fn show(&self, name: &str, line: &str) -> Ran {
         let ran: Ran = self.in_terminal(line);
         self.record(name, &[&ran]);
