@@ -27,6 +27,8 @@ use crate::{
 
 /// In milliseconds. A StatefulSet creates a pod only after the old one is gone, which is when the run ends.
 const PAUSES: [u64; 4] = [50, 150, 400, 1_000];
+/// After the deadline, the cause of the wait is worth a delay: its lists take time on a distant or busy server.
+const FOR_CAUSES: Duration = Duration::from_secs(5);
 
 /// What the report needs besides the state.
 pub struct After<'a> {
@@ -100,7 +102,7 @@ impl After<'_> {
         let has_ended_pods: bool =
             self.has_step && ended.outcome == Outcome::Done && options.allowed.skip_deleted_after > 0;
         if self.is_part {
-            render::report::show_part(ui, state, &moves, complete);
+            render::report::show_part(ui, state, self.verb, &moves, complete);
         } else if !has_ended_pods {
             render::report::show(ui, state, ended.outcome, self.verb, &moves, complete, &causes);
         }
@@ -126,7 +128,11 @@ impl After<'_> {
         let mut owners: BTreeSet<Placed<'_>> = owners
             .filter(|(owner, _)| owner.kind != "Job" && !owner.is_daemon_set())
             .collect();
-        let (listing, end) = (successors(&self.lists, state, patience), Instant::now() + patience);
+        let listing = successors(&self.lists, state, patience);
+        let end: Instant = match outcome {
+            Outcome::Deadline if !state.blocking_budgets().is_empty() => Instant::now() + FOR_CAUSES,
+            _ => Instant::now() + patience,
+        };
         if outcome != Outcome::Done {
             return futures::join!(listing, async {
                 self.causes(&owners, state.blocking_budgets(), end)

@@ -1,11 +1,13 @@
 //! A wait names its root cause. kwok pulls no image and mounts no volume, so the tests write what a kubelet would report.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
-use testsupport::{DEFAULT_TIMEOUT, Shape, needs, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Live, Shape, needs, wait_for};
 
 use super::outages::restrict;
 use crate::{
-    kit::Ran,
+    kit::{Ran, command_with},
     place::Place,
     scene::{lift, policy, would_evict},
 };
@@ -79,6 +81,18 @@ fn a_budget_leads_to_the_denial_of_its_replacement() {
     let place: Place = one_at_a_time("wait-denied");
     restrict(&place);
     waits_for(&place, "violates PodSecurity");
+}
+
+#[test]
+fn a_slow_server_does_not_hide_the_cause() {
+    let place: Place = one_at_a_time("wait-slow");
+    crate::scene::cordon(place.cluster(), &place.other, true);
+    let link = place.cluster().link();
+    let args: [&str; 2] = [&place.node, "--timeout=8s"];
+    let mut live = Live::start(command_with(place.cluster(), link.kubeconfig(), &args));
+    live.wait_for(" evicted");
+    link.delay(Duration::from_millis(300));
+    live.finish().expect(5).says("/web waits for a Ready pod: ");
 }
 
 #[test]

@@ -63,14 +63,7 @@ pub fn show(
         };
         let name = styles.bold(&escape(&node.name));
         let gone: Vec<&Move<'_>> = moves.iter().filter(|m| m.departed.node == node.name).collect();
-        let mut line = format!("{name}: {word}{took}; {} gone", plural(gone.len(), "pod"));
-        let deleted = gone.iter().filter(|m| m.departed.verb == Some(Verb::Delete)).count();
-        if deleted > 0 && verb == Verb::Evict {
-            line += &format!(" ({deleted} deleted, bypassing budgets)");
-        }
-        if complete {
-            line += &destinations(&gone);
-        }
+        let mut line = format!("{name}: {word}{took}; {}", departures(&gone, verb, complete));
         line += &why(NodeState::Cordoning, "cannot cordon it: ");
         if node.left > 0 {
             line += &format!("; {} remaining", plural(node.left, "pod"));
@@ -126,16 +119,21 @@ pub fn show(
 }
 
 /// The report of a drain within a larger operation: where pods went, and which ones hold it up.
-pub fn show_part(ui: &Ui, state: &State, moves: &[Move<'_>], complete: bool) {
-    for node in state.node_rows().iter().filter(|node| node.state.is_drained()) {
+pub fn show_part(ui: &Ui, state: &State, verb: Verb, moves: &[Move<'_>], complete: bool) {
+    for node in state.node_rows() {
+        let say = |text: &str| ui.paragraph(&format!("{}: {text}", escape(&node.name)));
         let gone: Vec<&Move<'_>> = moves.iter().filter(|m| m.departed.node == node.name).collect();
-        if !gone.is_empty() {
-            let to: String = if complete { destinations(&gone) } else { String::new() };
-            ui.paragraph(&format!(
-                "{}: {} gone{to}",
-                escape(&node.name),
-                plural(gone.len(), "pod")
+        if !gone.is_empty() && (node.state.is_drained() || bypassing(&gone, verb) > 0) {
+            say(&departures(&gone, verb, complete));
+        }
+        if !node.attached.is_empty() && node.state == NodeState::Detaching {
+            say(&format!(
+                "volumes still attached: {}",
+                escape(&node.attached.join(", "))
             ));
+        }
+        if node.own_cordon == OwnCordon::Maybe {
+            say("may be cordoned (the API server's response was lost)");
         }
     }
     show_remains(ui, state, state.pod_rows());
@@ -215,6 +213,24 @@ fn row(one: &Move<'_>) -> Vec<String> {
         name,
         ready,
     ]
+}
+
+/// The number of pods that were deleted in a run that evicts.
+fn bypassing(gone: &[&Move<'_>], verb: Verb) -> usize {
+    let deleted = gone.iter().filter(|m| m.departed.verb == Some(Verb::Delete));
+    if verb == Verb::Evict { deleted.count() } else { 0 }
+}
+
+/// `4 pods gone (1 deleted, bypassing budgets): 3 to n2, 1 to n3`.
+fn departures(gone: &[&Move<'_>], verb: Verb, complete: bool) -> String {
+    let mut text: String = format!("{} gone", plural(gone.len(), "pod"));
+    if let deleted @ 1.. = bypassing(gone, verb) {
+        text += &format!(" ({deleted} deleted, bypassing budgets)");
+    }
+    if complete {
+        text += &destinations(gone);
+    }
+    text
 }
 
 /// `: 3 to n2, 1 to n3, 1 Pending, 2 without a replacement`.
