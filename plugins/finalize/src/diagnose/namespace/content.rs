@@ -20,8 +20,10 @@ impl<'a> Content<'a> {
         let namespace = lookup.target().name.as_str();
         let mut items = Vec::new();
         let mut complete = Ok(());
+        let (mut names, mut repeated) = (BTreeSet::<&String>::new(), BTreeSet::<&String>::new());
         let kinds = lookup.discovery().preferred();
         for kind in kinds.filter(|kind| kind.namespaced && is_content(kind)) {
+            repeated.extend(names.replace(&kind.kind));
             let objects = match lookup.metadata(&Query::metadata(kind, Some(namespace))) {
                 Ok(Err(failure)) => rules::unlisted(lookup, draft, kind, Some(namespace), failure),
                 Ok(Ok(objects)) => Ok(objects),
@@ -34,7 +36,8 @@ impl<'a> Content<'a> {
         }
         // Two groups can serve the same objects, as those of OpenShift and RBAC do.
         let mut known = BTreeSet::new();
-        items.retain(|item| item.uid.is_empty() || known.insert((&item.kind.kind, &item.object.uid)));
+        let may_repeat = |item: &Item<'_>| repeated.contains(&item.kind.kind) && !item.uid.is_empty();
+        items.retain(|item| !may_repeat(item) || known.insert((&item.kind.kind, &item.object.uid)));
         complete.map(|()| Self { items })
     }
 
