@@ -34,7 +34,7 @@ pub(super) enum State {
     DiskPressure,
     /// The kubelet gives its pods the bridge of Docker.
     IgnoresCni,
-    /// Another condition of the Node, or a pod that does not start.
+    /// Another condition of the Node, a slow API server, or a pod that does not start.
     Unfit,
 }
 
@@ -175,7 +175,11 @@ fn access(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
     let login = own
         .outcome("api", &format!("/api {kubeconfig}"))
         .filter(|login| login.code != 0)?;
-    Some(symptom(State::Rejected, "cannot log in to the API server").saying(&login.text.replace('\n', " ")))
+    let failed: Symptom = match login.is_timeout() {
+        true => symptom(State::Unfit, "gets no answer from the API server in time"),
+        false => symptom(State::Rejected, "cannot log in to the API server"),
+    };
+    Some(failed.saying(&login.text.replace('\n', " ")))
 }
 
 fn node(own: &Reading, view: &View) -> Option<Symptom> {

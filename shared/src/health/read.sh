@@ -85,8 +85,9 @@ ask_runtime() { # socket
 # It sends no credential, so it needs no verified server.
 ask_url() { command -v curl >/dev/null && with_code curl -qgsSk --noproxy '*' --max-time 3 -w '\n%{http_code}' --url "$1" | tail -n 100; }
 
+# On a busy node, kubectl needs seconds for its start.
 ask_api() { # path, and kubeconfig
-	command -v kubectl >/dev/null && with_code timeout 4 kubectl --kubeconfig="${1#* }" --request-timeout=3s get --raw "${1%% *}"
+	command -v kubectl >/dev/null && with_code timeout 12 kubectl --kubeconfig="${1#* }" --request-timeout=7s get --raw "${1%% *}"
 }
 
 # Other fields of a pod can have secrets. The last line is the exit code.

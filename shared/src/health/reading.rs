@@ -47,6 +47,16 @@ pub(super) struct Outcome<'a> {
     pub text: &'a str,
 }
 
+impl Outcome<'_> {
+    /// Whether `timeout` has ended the command, or a client in Go has reached its own limit.
+    pub fn is_timeout(&self) -> bool {
+        self.code == 124
+            || ["Client.Timeout", " timeout", "deadline exceeded"]
+                .iter()
+                .any(|words| self.text.contains(words))
+    }
+}
+
 impl Reading {
     pub(super) fn new(host: &Host) -> Self {
         Self {

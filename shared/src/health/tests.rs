@@ -146,6 +146,26 @@ fn a_name_that_is_ignored_gets_its_line_and_its_edit() {
 }
 
 #[test]
+fn a_slow_answer_is_no_rejection() {
+    for (answer, symptom) in [
+        ("\n124", "gets no answer"),
+        (
+            "Unable to connect to the server: net/http: TLS handshake timeout\n1",
+            "gets no answer",
+        ),
+        (
+            "error: You must be logged in to the server (Unauthorized)\n1",
+            "cannot log in",
+        ),
+    ] {
+        let fault: Fault = Recorded::open("control-plane")
+            .set("api /api /etc/kubernetes/scheduler.conf", answer)
+            .fault();
+        assert!(fault.summary.contains(symptom), "{fault:?}");
+    }
+}
+
+#[test]
 fn a_node_without_curl_is_not_healthy() {
     let diagnosis: Diagnosis = Recorded::open("control-plane").set("program curl", "").diagnose();
     assert!(diagnosis.unread.unwrap().contains("curl"));

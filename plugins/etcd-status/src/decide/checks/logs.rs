@@ -91,7 +91,8 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
         if member.is_some_and(|row| row.state.works() || row.state == State::Learner) {
             continue;
         }
-        let (verb, reason) = match local.is_stopped() {
+        // The diagnosis reads the node later, when the kubelet can have started etcd.
+        let (verb, reason) = match local.is_stopped() && !local.control_plane.health.runs_etcd {
             // M12 explains a missing manifest.
             true if local.manifest().is_none() => continue,
             true => {
