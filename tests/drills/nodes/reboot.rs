@@ -139,7 +139,7 @@ pub fn stops(site: &Site) {
         live.finish().expect(130).says_nothing_of("rebooting");
 
         let both = |flags: &str| site.evacuate(&format!("w1 cp3 --reboot --yes {flags}"));
-        both("--step-timeout=20s --before-reboot='chmod -x /usr/bin/kubelet'")
+        both("--step-timeout=20s --before-reboot='chmod a-x /usr/bin/kubelet'")
             .expect(5)
             .says("gave up waiting for w1 to return")
             .says_nothing_of("cp3 cordoned");
@@ -254,7 +254,7 @@ fn refusals_after_the_drain(site: &Site) {
         .expect(4)
         .says("is left after the drain");
     site.sh("w1", "umount /var/lib/kubelet/plugins/ceph");
-    site.evacuate("w1 --reboot --yes --before-reboot='kubectl --kubeconfig=/etc/kubernetes/kubelet.conf uncordon w1'")
+    site.evacuate("w1 --reboot --yes --before-reboot='env -i /usr/bin/kubectl --kubeconfig=/etc/kubernetes/kubelet.conf uncordon w1'")
         .expect(4)
         .says("was uncordoned or changed by others");
 }
