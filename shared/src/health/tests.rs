@@ -79,6 +79,12 @@ fn a_stopped_kubelet_starts_only_if_it_can() {
             "4096 9000000 800000 500 0 rw /var",
             "0 of 500 inodes",
         ),
+        (
+            "disk /var/lib/kubelet",
+            "4096 9000000 8000 500 0 rw /var",
+            "0 of 500 inodes",
+        ),
+        ("disk /var/lib/kubelet", "4096 16 16 500 499 rw /var", "66 kB are free"),
         ("disk /var/lib/kubelet", "4096 9000000 800000 0 0 ro /", "is read-only"),
         ("kernel meminfo", "MemAvailable: 9000 kB", "of memory"),
         ("path /usr/bin/kubelet", "1 9 644 regular file", "is not executable"),

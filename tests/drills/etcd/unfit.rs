@@ -53,6 +53,8 @@ fn a_full_disk(site: &Site) {
     site.etcd("defrag cp1 --yes")
         .expect(3)
         .says("but a defragmentation writes");
+    site.etcd(RESTORE).expect(3).says("/var/lib/etcd is full: 66 kB");
+    site.sh("cp1", "mount -o remount,size=32m /var/lib/etcd");
     site.etcd(RESTORE).expect(3).says("of free space in /var/lib/etcd");
     site.sh("cp1", "umount /var/lib/etcd && systemctl start kubelet");
 }

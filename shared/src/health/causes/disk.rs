@@ -43,11 +43,23 @@ fn disks(own: &Reading) -> Vec<Disk<'_>> {
         .collect()
 }
 
+fn is_out_of_bytes(disk: &Disk<'_>) -> bool {
+    disk.free < LEAST_BYTES
+}
+
+fn is_out_of_inodes(disk: &Disk<'_>) -> bool {
+    disk.inodes > 0 && disk.free_inodes < LEAST_INODES
+}
+
+/// What has run out counts first, and then the smaller share.
+fn needs_inodes(disk: &Disk<'_>) -> bool {
+    let has_smaller_share: bool = percent(disk.free_inodes, disk.inodes) < percent(disk.free, disk.size);
+    !is_out_of_bytes(disk) && (is_out_of_inodes(disk) || has_smaller_share)
+}
+
 /// One that takes no more writes.
 pub fn failed_disk(own: &Reading) -> Option<Disk<'_>> {
-    let has_failed = |disk: &Disk<'_>| {
-        disk.is_read_only || disk.free < LEAST_BYTES || (disk.inodes > 0 && disk.free_inodes < LEAST_INODES)
-    };
+    let has_failed = |disk: &Disk<'_>| disk.is_read_only || is_out_of_bytes(disk) || is_out_of_inodes(disk);
     disks(own).into_iter().find(has_failed)
 }
 
@@ -88,7 +100,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
     let unused: Option<Vec<Image>> = has_images.then(|| unused_images(own)).flatten();
     let prune: Option<Repair> = unused.filter(|images| !images.is_empty()).map(Repair::PruneImages);
     let usage = |flag: &str| on_node(&own.node, &format!("du -xS {flag} {mount} | sort -h | tail"));
-    if percent(disk.free_inodes, disk.inodes) < percent(disk.free, disk.size) {
+    if needs_inodes(&disk) {
         let text: String = format!(
             "the disk at {mount} is full: {} of {} inodes are free",
             disk.free_inodes, disk.inodes
