@@ -216,7 +216,7 @@ impl Case<'_> {
         } else if machine.socket.is_empty() {
             (
                 "its container runtime does not run",
-                "start it there; for another one, set --container-runtime-endpoint in /etc/default/kubelet",
+                "start it there; for another one, set --container-runtime-endpoint in /etc/default/kubelet or /etc/sysconfig/kubelet",
             )
         } else if machine.socket == DOCKERSHIM && machine.containers.is_none() {
             (
