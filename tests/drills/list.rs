@@ -24,6 +24,7 @@ pub static DRILLS: &[Drill] = &[
     drill("deleted-node", ALL, nodes::reset::deleted_worker),
     drill("repair", "single", nodes::repair::by_itself),
     drill("repair-hints", "single", nodes::repair::by_hand),
+    drill("empty-settings", "old-single", nodes::repair::empty_configuration),
     drill("rejoin-in-vain", "single", nodes::repair::rejoin),
     drill("mistaken-init", "single", nodes::repair::mistaken_init),
     drill("full-disk", "new-single", nodes::images::full_disk),

@@ -2,7 +2,7 @@
 
 use super::dice::{Dice, UNSET};
 use crate::{
-    nodes::repair::{FILL_DISK, FREE_DISK},
+    nodes::repair::{FILL_DISK, FREE_DISK, START_SITE},
     site::Site,
 };
 
@@ -50,21 +50,18 @@ fn stop(owner: &str) -> String {
     }
 }
 
-/// The container of the site ends with Docker.
 fn start(owner: &str) -> String {
     let unit: &str = if is_pod(owner) { "kubelet" } else { owner };
-    let site: &str = if owner == "docker" {
-        "&& docker start site && pgrep -fx '/busybox sleep 99d' >/run/site.pid"
-    } else {
-        ""
-    };
+    let site: &str = if owner == "docker" { START_SITE } else { ":" };
     // An API server that has lost etcd pauses for minutes before it connects again.
     let client: &str = if owner == "etcd" {
         "pkill -KILL -x kube-apiserver || :; "
     } else {
         ""
     };
-    format!("{client}systemctl daemon-reload; systemctl reset-failed; timeout 30 systemctl restart {unit} {site} || :")
+    format!(
+        "{client}systemctl daemon-reload; systemctl reset-failed; timeout 30 systemctl restart {unit} && {site} || :"
+    )
 }
 
 impl Damage {

@@ -11,7 +11,7 @@ use serde_json::Value;
 use testsupport::Ran;
 
 use self::{damage::Damage, dice::Dice};
-use crate::site::Site;
+use crate::{nodes::repair::START_SITE, site::Site};
 
 /// A pod keeps the address that it has got from the bridge of Docker.
 const REPLACE_STRAY_PODS: &str = r#"kubectl get pods -A -o wide | awk '/ 172\.17\./ { print "-n", $1, $2 }' |
@@ -83,10 +83,14 @@ fn by_hand(site: &Site, node: &str, damage: &Damage) {
     site.sh(node, &damage.apply);
     if site.works_within(tolerated(node)) {
         site.sh(node, &damage.undo);
+        println!("This seed does no damage. Try another one.");
     } else {
         println!("The cluster is broken. Repair it, and press Enter.");
         std::io::stdin().read_line(&mut String::new()).unwrap();
         println!("The damage on {node} was: {}", damage.apply);
+        if damage.apply.contains(START_SITE) {
+            site.sh(node, START_SITE);
+        }
     }
     assert!(site.works_within(60), "the cluster does not work");
 }

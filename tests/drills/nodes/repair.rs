@@ -16,6 +16,9 @@ const REMOVED_FLAG: &str = r#"sed -i 's/"$/ --allow-privileged=true"/' /var/lib/
 pub const FILL_DISK: &str = "mount -o remount,size=64m /run; cat /dev/zero >/run/filler || :";
 pub const FREE_DISK: &str = "rm /run/filler; mount -o remount,size=50% /run";
 
+/// The container of the site ends with Docker.
+pub const START_SITE: &str = "docker start site && pgrep -fx '/busybox sleep 99d' >/run/site.pid";
+
 fn repair(site: &Site) -> Ran {
     site.incident("evacuate NODE --repair --sudo", "w1 --yes")
 }
@@ -160,6 +163,18 @@ pub fn by_hand(site: &Site) {
     site.follow_hint("w1", explains(site, "the disk at /run is full").says("/run/filler"));
     site.sh("w1", FREE_DISK);
     repair(site).expect(0);
+}
+
+pub fn empty_configuration(site: &Site) {
+    for write in [":", "echo"] {
+        site.sh(
+            "w1",
+            &format!("{write} >/etc/docker/daemon.json; systemctl restart docker || :"),
+        );
+        site.admin(&explains(site, "/etc/docker/daemon.json is empty").hint("f=$(mktemp)"));
+        site.evacuate("w1 --repair --yes").expect(0);
+    }
+    site.sh("w1", START_SITE);
 }
 
 /// `--rejoin` refuses first. After a join that was forced and has failed, it keeps the correction of the user.

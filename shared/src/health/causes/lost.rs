@@ -4,8 +4,8 @@ use crate::{
     health::{
         Reading,
         case::Case,
-        leads::stored_configuration,
-        parts::{API_SERVER, CONFIG, CONTROLLERS, ETCD, KUBECONFIG, MANIFESTS, Part},
+        leads::{stored_configuration, translated},
+        parts::{API_SERVER, CONFIG, CONTROLLERS, ETCD, KUBECONFIG, KUBELET, MANIFESTS, Part},
         reading::Entry,
         settings::HIDDEN,
         steps::{on_node, then_restart},
@@ -13,6 +13,17 @@ use crate::{
     },
     ui::{command, quoted},
 };
+
+/// A file with one of these words has a secret, or a value that belongs to one node.
+const PARTICULAR: [&str; 7] = [
+    HIDDEN,
+    "--node-ip",
+    "--hostname-override",
+    "--provider-id",
+    "bip",
+    "fixed-cidr",
+    "data-root",
+];
 
 pub fn restore(case: &Case<'_>, path: &str) -> String {
     let own: &Reading = case.own;
@@ -60,19 +71,23 @@ pub fn restore(case: &Case<'_>, path: &str) -> String {
 fn from_peer(case: &Case<'_>, path: &str) -> Option<String> {
     let Part::Unit(unit) = case.part else { return None };
     let peer: &Reading = case.peer()?;
-    peer.start_files(case.part)
-        .iter()
-        .find(|file| *file == path && quoted(path) == path)?;
+    let is_of_runtime: bool = case.part != KUBELET && peer.configuration(case.part).as_deref() == Some(path);
+    let is_of_systemd: bool = peer.start_files(case.part).iter().any(|file| file == path);
+    ((is_of_runtime || is_of_systemd) && quoted(path) == path).then_some(())?;
     let content: &str = peer.file(path).filter(|content| !content.is_empty())?;
-    let is_general: bool = [HIDDEN, "--node-ip", "--hostname-override", "--provider-id"]
-        .iter()
-        .all(|part| !content.contains(part));
+    let is_general: bool =
+        !PARTICULAR.iter().any(|part| content.contains(part)) && translated(content, peer, case.own) == content;
+    // Failed starts count against the next one.
+    let prepare: String = match is_of_runtime {
+        true => format!("reset-failed {unit}"),
+        false => "daemon-reload".to_owned(),
+    };
     let (there, here) = (&peer.login, &case.own.login);
     is_general.then(|| {
         format!(
             "to copy it from node {}, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && \
              {here}install -Dm644 /dev/stdin {path} <$f && \
-             {here}systemctl daemon-reload && {here}systemctl restart {unit}'",
+             {here}systemctl {prepare} && {here}systemctl restart {unit}'",
             peer.node
         )
     })

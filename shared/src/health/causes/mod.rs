@@ -29,6 +29,7 @@ const RULES: &[Rule] = &[
     units::without_drop_in,
     documents::manifest_folder,
     documents::missing_manifest,
+    documents::empty_configuration,
     documents::syntax,
     messages::rejected_flag,
     units::disabled_cri,
