@@ -117,6 +117,12 @@ impl Reading {
         })
     }
 
+    /// Whether a file has at most a line break. Its size tells it from one that cannot be read.
+    pub(super) fn is_blank(&self, path: &str) -> bool {
+        let size: Option<&str> = self.status(path).and_then(|status| status.split(' ').nth(1));
+        matches!(size, Some("0" | "1" | "2")) && self.file(path).is_some_and(|text| text.trim().is_empty())
+    }
+
     pub(super) fn has(&self, path: &str) -> bool {
         self.entry(path).is_some_and(|entry| entry.defect().is_none())
     }

@@ -7,7 +7,6 @@ use crate::health::{
     Link,
     case::Case,
     parts::{KUBELET, MANIFESTS},
-    reading::Entry,
     settings::{Setting, is_slip},
     steps::{correct, editor, replace, sed},
 };
@@ -59,8 +58,10 @@ pub fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
 /// A power cut can empty a file. Some runtimes accept that, so an error has to name the file.
 pub fn empty_configuration(case: &Case<'_>) -> Option<Cause> {
     (case.symptom.link == Link::Runtime && case.is_down()).then_some(())?;
-    let file: String = case.own.configuration(case.part)?;
-    (case.own.entry(&file)? != Entry::Missing && case.own.file(&file)?.trim().is_empty()).then_some(())?;
+    let file: String = case
+        .own
+        .configuration(case.part)
+        .filter(|file| case.own.is_blank(file))?;
     let error: &String = case.errors().iter().find(|error| error.contains(&file))?;
     let cause = Cause::new("missing-file", format!("{file} is empty"), restore(case, &file));
     Some(cause.showing(error).about(&file))

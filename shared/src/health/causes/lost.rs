@@ -36,7 +36,8 @@ pub fn restore(case: &Case<'_>, path: &str) -> String {
     });
     // The copies of the hints have the content from before a correction.
     let is_ours = |copy: &str| copy.starts_with("/root/") && copy.rsplit('.').next().is_some_and(|end| end.len() == 10);
-    let usable = copies.filter(|copy| !is_ours(copy) && matches!(own.entry(copy), Some(Entry::File | Entry::Program)));
+    let usable = copies
+        .filter(|copy| copy != path && !is_ours(copy) && matches!(own.entry(copy), Some(Entry::File | Entry::Program)));
     if let Some(copy) = usable.max_by_key(|copy| own.changed(copy)) {
         return format!(
             "if {copy} is its copy, {}",
