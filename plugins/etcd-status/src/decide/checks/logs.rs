@@ -91,8 +91,7 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
         if member.is_some_and(|row| row.state.works() || row.state == State::Learner) {
             continue;
         }
-        // The diagnosis reads the node later, when the kubelet can have started etcd.
-        let (verb, reason) = match local.is_stopped() && !local.control_plane.health.runs_etcd {
+        let (verb, reason) = match local.is_stopped() {
             // M12 explains a missing manifest.
             true if local.manifest().is_none() => continue,
             true => {
@@ -102,7 +101,12 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 let reason = local.control_plane.fault().filter(is_certain).map(reason_of);
                 let reason = reason.or_else(|| kubelet(machine, local).map(add_disk));
                 let reason = reason.or_else(|| known(context, machine, local));
-                ("does not run", reason.or_else(|| Some(add_disk(last(machine, local)))))
+                // The diagnosis reads the node later, when the kubelet can have started etcd.
+                let verb: &str = match local.control_plane.health.runs_etcd {
+                    true => "does not work",
+                    false => "does not run",
+                };
+                (verb, reason.or_else(|| Some(add_disk(last(machine, local)))))
             }
             false => ("does not work", known(context, machine, local)),
         };
@@ -307,6 +311,13 @@ mod tests {
             found(crashed(&["{\"level\":\"fatal\",\"msg\":\"new\"}", "end"]))[0].1,
             "etcd does not run on node cp3: new"
         );
+    }
+
+    #[test]
+    fn l1_keeps_the_error_if_etcd_has_just_started_again() {
+        let mut started: Local = crashed(&[r#"{"level":"fatal","msg":"new"}"#]);
+        started.control_plane.health.runs_etcd = true;
+        assert_eq!(found(started)[0].1, "etcd does not work on node cp3: new");
     }
 
     #[test]
