@@ -50,7 +50,7 @@ pub(super) struct Outcome<'a> {
 impl Outcome<'_> {
     /// Whether `timeout` has ended the command, or a client in Go has reached its own limit.
     pub fn is_timeout(&self) -> bool {
-        self.code == 124
+        matches!(self.code, 124 | 143)
             || ["Client.Timeout", " timeout", "deadline exceeded"]
                 .iter()
                 .any(|words| self.text.contains(words))

@@ -155,6 +155,7 @@ fn a_name_that_is_ignored_gets_its_line_and_its_edit() {
 fn a_slow_answer_is_no_rejection() {
     for (answer, symptom) in [
         ("\n124", "gets no answer"),
+        ("\n143", "gets no answer"),
         (
             "Unable to connect to the server: net/http: TLS handshake timeout\n1",
             "gets no answer",
