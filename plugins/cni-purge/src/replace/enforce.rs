@@ -214,3 +214,21 @@ fn changed(before: &Paths, now: &Paths, result: Option<bool>) -> Vec<String> {
     .map(|(from, to, _)| format!("{from} to {to}"))
     .collect()
 }
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use serde_json::Value;
+
+    use super::*;
+
+    #[test]
+    fn the_paths_of_format_4_open_whole() {
+        let stored: Vec<u8> = std::fs::read("../../tests/stored/format-4/move.json").unwrap();
+        let stored: Value = serde_json::from_slice(&stored).unwrap();
+        let saved: &str = stored["items"][0]["metadata"]["annotations"][BEFORE].as_str().unwrap();
+        let paths: Paths = serde_json::from_str(saved).unwrap();
+        assert!(paths.contains_key("default/client"), "{paths:?}");
+        assert_eq!(json!(paths).to_string(), saved);
+    }
+}

@@ -72,8 +72,13 @@ mod tests {
     use crate::facts::Agent;
 
     #[test]
-    fn a_move_of_format_3_has_the_same_marks() {
-        let stored: Vec<u8> = std::fs::read("../../tests/stored/format-3/move.json").unwrap();
+    fn released_moves_have_the_same_marks() {
+        assert_same_marks("format-3");
+        assert_same_marks("format-4");
+    }
+
+    fn assert_same_marks(format: &str) {
+        let stored: Vec<u8> = std::fs::read(format!("../../tests/stored/{format}/move.json")).unwrap();
         let stored: Value = serde_json::from_slice(&stored).unwrap();
         let [config, pool, node] = [0, 1, 2].map(|index: usize| &stored["items"][index]);
         let cilium = Cilium {

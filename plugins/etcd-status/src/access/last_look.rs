@@ -69,6 +69,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_nodes_of_format_4_open_whole() {
+        let text: String = std::fs::read_to_string("../../tests/stored/format-4/nodes.jsonl").unwrap();
+        let stored: serde_json::Value = text.lines().last().unwrap().parse().unwrap();
+        let look: LastLook = latest(&text, stored["server"].as_str().unwrap()).unwrap();
+        assert!(!look.machine_ids.is_empty());
+        assert_eq!(serde_json::json!(look), stored);
+    }
+
+    #[test]
     fn the_latest_line_of_a_server_counts() {
         let line = |server: &str, day: u32, node: &str| {
             format!(

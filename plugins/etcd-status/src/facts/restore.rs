@@ -39,11 +39,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_restore_of_format_3_opens_whole() {
-        let stored: String = std::fs::read_to_string("../../tests/stored/format-3/restore.json").unwrap();
-        let restore: Restore = serde_json::from_str(&stored).unwrap();
-        assert_eq!(restore.version, Restore::VERSION);
-        assert_eq!(json!(restore), stored.parse::<Value>().unwrap());
+    fn released_restores_open_whole() {
+        for format in ["format-3", "format-4"] {
+            let stored: String = std::fs::read_to_string(format!("../../tests/stored/{format}/restore.json")).unwrap();
+            let restore: Restore = serde_json::from_str(&stored).unwrap();
+            assert_eq!(restore.version, Restore::VERSION);
+            assert_eq!(json!(restore), stored.parse::<Value>().unwrap());
+        }
     }
 }
 

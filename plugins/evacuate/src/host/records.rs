@@ -105,8 +105,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_reboots_of_format_3_open_whole_for_a_day() {
-        let stored: Vec<u8> = std::fs::read("../../tests/stored/format-3/reboots.json").unwrap();
+    fn released_reboots_open_whole_for_a_day() {
+        assert_opens("format-3");
+        assert_opens("format-4");
+    }
+
+    fn assert_opens(format: &str) {
+        let stored: Vec<u8> = std::fs::read(format!("../../tests/stored/{format}/reboots.json")).unwrap();
         let lease: Lease = serde_json::from_slice(&stored).unwrap();
         let began: Timestamp = lease.creation_timestamp().unwrap().0;
         let records: BTreeMap<String, Reboot> = current(&lease, began).unwrap();
@@ -114,7 +119,11 @@ mod tests {
         assert_eq!(records.values().filter(|record| record.is_done).count(), 1);
         for (uid, record) in records {
             let mut stored: Value = lease.annotations()[&format!("{PREFIX}{uid}")].parse().unwrap();
-            stored["v2.settings"] = json!([]);
+            stored
+                .as_object_mut()
+                .unwrap()
+                .entry("v2.settings")
+                .or_insert(json!([]));
             assert_eq!(json!(record), stored);
         }
         assert!(current(&lease, began + KEPT * 2).is_none());

@@ -165,14 +165,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_machine_and_its_stage_of_format_3_open_whole() {
-        let sample = |name: &str| fs::read_to_string(format!("../../tests/stored/format-3/{name}")).unwrap();
+    fn released_machines_and_their_stages_open_whole() {
+        assert_opens("format-3", 1);
+        assert_opens("format-4", 2);
+    }
+
+    fn assert_opens(format: &str, version: u32) {
+        let sample = |name: &str| fs::read_to_string(format!("../../tests/stored/{format}/{name}")).unwrap();
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir(folder.path().join("machines")).unwrap();
         fs::write(folder.path().join("machines/w1.json"), sample("machine.json")).unwrap();
         let saved: Value = json!(read(folder.path(), "w1").unwrap().unwrap());
         let stored: Value = sample("machine.json").parse().unwrap();
-        assert_eq!(stored["version"], 1);
+        assert_eq!(stored["version"], version);
         for (key, value) in stored.as_object().unwrap() {
             assert_eq!(saved[key], *value, "{key}");
         }
