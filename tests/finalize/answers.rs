@@ -152,8 +152,7 @@ fn a_conversion_webhook_that_says_no() {
         blocks the deletion of namespace/refused
         possible steps:
           by hand     repair the conversion webhook
-          narrow      delete bill.refused.example.com b through version v1, which needs no conversion
-      hint: the next step is 'narrow': re-run with --force-up-to=narrow to allow it
+      hint: only the steps marked 'by hand' above help
     --- exit Some(0)
     ");
     scene.finalize(&["--force-up-to=neutralise", "--timeout=60s"]);
