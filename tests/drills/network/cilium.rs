@@ -204,7 +204,7 @@ pub fn from_flannel(site: &Site) {
         .expect(3);
     install(site);
     let ran = site
-        .incident("cni-purge flannel --replace-with=cilium --sudo", "--yes")
+        .shown_incident("cni-purge flannel --replace-with=cilium --sudo", "--yes", "migration")
         .expect(0);
     assert_served(site);
     site.admin(&ran.hint("kubectl delete namespace"));
