@@ -85,7 +85,7 @@ pub use node::{Node, condition};
 pub use older::with_older;
 pub use options::{Forward, Options};
 pub use pace::{completed, stretched, stretched_flag, timed};
-pub use process::Server;
+pub use process::{Server, is_root};
 pub use ran::Ran;
 pub use shape::{Shape, merge};
 pub use skipped::{kube_minor, lacks, skipped};

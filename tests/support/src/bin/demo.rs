@@ -11,7 +11,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
 use serde_json::json;
-use testsupport::{CNI_TOOLS, Cluster, Etcd, Hosts, Kubelet, Node, Ns, Options, Shape};
+use testsupport::{CNI_TOOLS, Cluster, Etcd, Hosts, Kubelet, Node, Ns, Options, Shape, is_root};
 
 /// How long the slow pod takes to stop: long enough to see that evacuate waits for it.
 const SLOW: &str = "6s";
@@ -131,7 +131,11 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
 
 /// Two nodes with real kubelets, from which Calico is removed.
 fn cni(stage: &Stage<'_>) -> Result<()> {
-    stage.say("kubectl cni-purge needs real kubelets, and root. As root, this part changes your machine:");
+    if !is_root() {
+        stage.say("kubectl cni-purge is left out: its part runs real kubelets, which need root.");
+        return Ok(());
+    }
+    stage.say("kubectl cni-purge needs real kubelets. This part changes your machine:");
     println!("{CHANGES}");
     if !is_accepted()? {
         return Ok(());
