@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: cni-purge
 spec:
-  version: v0.4.0
+  version: v0.5.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Remove, repair or replace a CNI
   description: |
@@ -23,20 +23,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_linux_amd64.tar.gz
-    sha256: a05ac87e3039b2b862f39c5a5bc26dcc319bc0e8fd3149d51a9cea3512da6fcd
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-cni-purge_v0.5.0_linux_amd64.tar.gz
+    sha256: c39940a7a0b98d60f58878b73f0516f6339ee7218058fb6ca01a24dd6e7a5c99
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_linux_arm64.tar.gz
-    sha256: 17a097986e01786055150732fb60fa7c06671d35257d204e91f6d398a2509894
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-cni-purge_v0.5.0_linux_arm64.tar.gz
+    sha256: c7aa28bd590b5b7667ed9d9b7dda5663f7d3282ba7c40bd2606260b43ca1cd04
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-cni-purge_v0.4.0_windows_amd64.tar.gz
-    sha256: 1f9133cb774dee0a521cc382b0a3ce0207298389e9bd78a8829466531ff2dc5f
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-cni-purge_v0.5.0_windows_amd64.tar.gz
+    sha256: 135b63b5df5558b77a54d677f92ba907c239d57d59e8ba4d1c98a13d50aa396f
     bin: kubectl-cni_purge.exe

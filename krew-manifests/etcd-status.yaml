@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: etcd-status
 spec:
-  version: v0.4.0
+  version: v0.5.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Check, change and recover etcd safely
   description: |
@@ -15,8 +15,9 @@ spec:
     which needs no etcd certificate. If the API server is down, query etcd directly
     with --endpoints and certificates.
     "kubectl etcd-status what-if" shows what a failure or a membership change would
-    do, and what etcd would answer. Operations such as "recover", "replace",
-    "defrag" and "snapshot save" show their steps and ask first.
+    do, and what etcd would answer. "recover" repairs a control plane that is down,
+    also after its certificates have expired. It shows its steps and asks first, as
+    do "replace", "defrag" and "snapshot save".
   caveats: |
     Needs permission to list pods in kube-system and to forward their ports.
     Changes and recovery also need the program "ssh" and root on the nodes.
@@ -26,20 +27,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_linux_amd64.tar.gz
-    sha256: 5968c1719f9a699d352ce9d27f6d5ceed50f47f5a6d3a2b7f697c0a8ccb4fea5
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-etcd-status_v0.5.0_linux_amd64.tar.gz
+    sha256: bfb570382669e0d79f0bf2f4083c58d09a970c97cb692810ea6073db61c51fbe
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_linux_arm64.tar.gz
-    sha256: 0946778be6aec7854808738908cb314c45650209e348036359bc59cc950a799b
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-etcd-status_v0.5.0_linux_arm64.tar.gz
+    sha256: 596abc3f4dda53ce06f8917871b119e28741a11de9b811c08208130bc4833c05
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-etcd-status_v0.4.0_windows_amd64.tar.gz
-    sha256: 31444b7c75f053f2b3f3c366d4f6eb4db6fe6f9b0ebfbc68438b060ac8db4ec5
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-etcd-status_v0.5.0_windows_amd64.tar.gz
+    sha256: bc592b0dcc52881c67a48b738cd12a02ac2dd0e72411df4c79816550a9e44c04
     bin: kubectl-etcd_status.exe

@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: evacuate
 spec:
-  version: v0.4.0
+  version: v0.5.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Empty a node safely and fast
   description: |
@@ -14,30 +14,30 @@ spec:
     that blocks. If a budget can never allow an eviction, it can scale the
     Deployment up temporarily. If a machine is powered off, it can remove its pods
     and detach its volumes. It can also delete the node from the cluster, or restore
-    the node afterwards. By SSH, it can reboot, shut down, reset or rejoin the
-    machine.
+    the node afterwards. By SSH, it can say why a node is NotReady and repair it,
+    and reboot, shut down, reset or rejoin the machine.
   caveats: |
-    --reboot, --shutdown, --reset, --rejoin and --prune-images need the program
-    "ssh", and root on the nodes: add --sudo or --ssh-user=root.
+    --repair, --reboot, --shutdown, --reset, --rejoin and --prune-images need the
+    program "ssh", and root on the nodes: add --sudo or --ssh-user=root.
   platforms:
   - selector:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_linux_amd64.tar.gz
-    sha256: cb2b41b05fdea2c7baeb5a4de8e78f68c416cf0343751c6b6c47d0a4c23e4640
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-evacuate_v0.5.0_linux_amd64.tar.gz
+    sha256: 415fb1cf807677e9ec9dd588b5970f1279c18c8434307797b3c13eb8345b9e3f
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_linux_arm64.tar.gz
-    sha256: 17bd4a0b87d4ef78f9eac1eb39a1a9ab3b4ca4d3d4d1e8f51560a3ed787d0bf1
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-evacuate_v0.5.0_linux_arm64.tar.gz
+    sha256: 7579b18dc58602001af4d33635bf87306432ce3a9290f4c7acc9f436c51357c9
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-evacuate_v0.4.0_windows_amd64.tar.gz
-    sha256: 9b8d37eee66e959b69b6abbe7e8c032cafa3d4eddb897075842e50b65fcfcf34
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-evacuate_v0.5.0_windows_amd64.tar.gz
+    sha256: 63e3b07bb9a1f2ac87992de619068d68138d84ff20f8541776850ef03d6eb3fe
     bin: kubectl-evacuate.exe

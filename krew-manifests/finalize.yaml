@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: finalize
 spec:
-  version: v0.4.0
+  version: v0.5.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Explain and fix stuck deletions
   description: |
@@ -20,20 +20,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_linux_amd64.tar.gz
-    sha256: 2d0f61a4f625fbe8698291293b32f69dd7f8667e5e52d56ee2f32706216f59d7
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-finalize_v0.5.0_linux_amd64.tar.gz
+    sha256: 5472c0d239d9974ab4cb8f7e3a66dcd5d7ead97ee4d7108cdcb84d2ed861ff45
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_linux_arm64.tar.gz
-    sha256: 3861d67f6f148f6ac7268f0432e2c53e81699ade3bec427f2f126069a933fd84
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-finalize_v0.5.0_linux_arm64.tar.gz
+    sha256: 396cb81a932b069c7f2aa648e78715888af9fa7df04ef46dabff6f032a748a36
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.4.0/kubectl-finalize_v0.4.0_windows_amd64.tar.gz
-    sha256: 4a596c5669df738e61d99921de328d050e982afb3af45ebbe54536e52fc122bc
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-finalize_v0.5.0_windows_amd64.tar.gz
+    sha256: 5b6a49eb318e0bd533d3bb9d5407f703b1026ae125000c08486bf6e772cbe38b
     bin: kubectl-finalize.exe
