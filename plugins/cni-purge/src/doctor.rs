@@ -26,7 +26,7 @@ use crate::{
         self,
         doctor::{Extras, Repaired},
     },
-    survey::{Component, Survey},
+    survey::{Component, Reached, Survey},
     topic::{Found, Topic, rank},
 };
 
@@ -83,6 +83,7 @@ impl Doctor<'_> {
             .filter(|one| matches!(one.topic, Topic::Resolver | Topic::ProxyDown | Topic::ServiceRules));
         let nodes: BTreeSet<String> = with_files.map(|one| one.node.clone()).chain(failing).collect();
         survey.read_details(access, nodes, None).await;
+        survey.reached = Box::pin(self.try_services(access, &survey)).await?;
         let mut problems: Vec<Problem> = self.problems(access, &survey);
         problems.retain(|now| {
             !now.can_be_lag() || first.iter().any(|one| (&one.node, &one.text) == (&now.node, &now.text))
@@ -98,6 +99,31 @@ impl Doctor<'_> {
             },
         ));
         Ok(diagnosis)
+    }
+
+    /// Working traffic outranks the rules that a node shows, so these packets come before the choice of repairs.
+    async fn try_services(&self, access: &Access, survey: &Survey) -> Result<Vec<Reached>> {
+        if !self.cli.probe && !self.cli.fix {
+            return Ok(Vec::new());
+        }
+        let problems: Vec<Problem> = self.problems(access, survey);
+        let differing = problems.iter().filter(|one| one.topic == Topic::ServiceRules);
+        let nodes: BTreeSet<&str> = differing.map(|one| one.node.as_str()).collect();
+        if nodes.is_empty() {
+            return Ok(Vec::new());
+        }
+        let probe = Probe {
+            access,
+            ui: self.ui,
+            limit: self.cli.timeout,
+            kinds: &[Kind::Service, Kind::Dns],
+            nodes: &Vec::from_iter(nodes),
+            fresh: &[],
+            // `--fix` alone creates nothing before its question.
+            starts_pods: self.cli.probe,
+            beyond: Beyond::default(),
+        };
+        Ok(probe.run().await?.reached())
     }
 
     async fn read(&self, access: &mut Access) -> Result<Survey> {
@@ -138,9 +164,7 @@ impl Doctor<'_> {
         let mut gaps: Vec<Unread> = unread(&access.machines, &access.cluster);
         gaps.append(&mut survey.unread);
         let scene: Scene<'_> = scene(access, &survey);
-        if ["C36", "C38", "C40"].into_iter().any(|id| self.is_wanted(id)) {
-            gaps.extend(compare::skipped(&scene));
-        }
+        gaps.extend(compare::skipped(&scene, |id| self.is_wanted(id)));
         // A note on what can be intended is wrong where a comparison has found a fault.
         let is_overruled = |found: &Found| {
             found.level == Level::Info

@@ -10,10 +10,12 @@ mod dns;
 mod failing;
 pub mod firewall;
 mod flannel;
+mod gaps;
 mod kernel;
 pub mod leads;
 mod pods;
 mod routes;
+mod rules;
 mod runtime;
 mod scene;
 mod services;
@@ -24,11 +26,9 @@ mod symptoms;
 mod tests;
 mod traits;
 
-use upkeep::{finding::Level, ui::list};
-
 use self::scene::Node;
-pub use self::scene::Scene;
-use crate::{decide::unread::Unread, diagnosis::Problem, survey::Component, topic::Found};
+pub use self::{gaps::skipped, scene::Scene};
+use crate::{diagnosis::Problem, topic::Found};
 
 const OF_CLUSTER: &[fn(&Scene<'_>) -> Vec<Problem>] = &[
     symptoms::nodes,
@@ -56,7 +56,7 @@ const OF_NODE: &[NodeCheck] = &[
     pods::stray,
     pods::unplugged,
     services::connection,
-    services::rules,
+    rules::outdated,
     dns::of_kubelet,
     dns::forwarding_loop,
     runtime::http_proxy,
@@ -80,34 +80,4 @@ pub fn amend(scene: &Scene<'_>, found: &mut Found) {
     failing::add_errors(scene, found);
     cidrs::add_new_pool(scene, found);
     steps::add_restart(scene, found);
-}
-
-/// The comparisons that a node needs, and whose tool has failed there.
-pub fn skipped(scene: &Scene<'_>) -> Vec<Unread> {
-    let runs = |node: &Node<'_>, component: Component| scene.pod(node.name, component).is_some();
-    let gap = |what: &str, is_skipped: &dyn Fn(&Node<'_>) -> bool| {
-        let names: Vec<&str> = scene
-            .nodes
-            .iter()
-            .filter(|node| is_skipped(node))
-            .map(|node| node.name)
-            .collect();
-        (!names.is_empty()).then(|| Unread {
-            level: Level::Info,
-            evidence: format!("{}: {what}", list(names, 5)),
-            hint: String::new(),
-        })
-    };
-    let all = [
-        gap("the rules of kube-proxy; the tools there show none", &|node| {
-            services::are_rules_unread(scene, node)
-        }),
-        gap("the connections of kube-proxy and BGP; ss fails", &|node| {
-            node.host.connections.is_none() && (runs(node, Component::Proxy) || runs(node, Component::Calico))
-        }),
-        gap("the neighbours of its tunnel; ip or bridge fails", &|node| {
-            !node.host.macs.is_empty() && (node.host.neighbours.is_none() || node.host.fdb.is_none())
-        }),
-    ];
-    all.into_iter().flatten().collect()
 }

@@ -1,13 +1,61 @@
 //! What the kernel of the drills cannot show: it has no WireGuard, and their hosts have no ufw.
 
+mod rules;
+
 use super::{Scene, firewall, problems};
 use crate::{
     diagnosis::Problem,
-    facts::{Cluster, ClusterNode, Link, Local, Route},
+    facts::{Backend, Chain, Cluster, ClusterNode, Family, Link, Local, Route, Rule, Table, TableId},
     remedy::PodName,
     survey::{Component, HostFacts, Pod, Survey},
     topic::{Found, Topic, on_nodes},
 };
+
+fn pod(node: &str, component: Component) -> Pod {
+    Pod {
+        id: PodName {
+            namespace: "kube-system".to_owned(),
+            name: format!("{}-{node}", component.name()),
+            uid: String::new(),
+        },
+        node: node.to_owned(),
+        component: Some(component),
+        workload: None,
+        assigned: None,
+        address: None,
+        is_ready: true,
+        uses_cluster_dns: false,
+        is_replaceable: true,
+        container: Default::default(),
+    }
+}
+
+/// From lines of `iptables-save`.
+fn table(name: &str, text: &str) -> Table {
+    let lines = |start: &'static str| {
+        text.lines()
+            .filter_map(move |line| line.strip_prefix(start)?.split_once(' '))
+    };
+    let chains = lines(":").map(|(name, _)| Chain {
+        name: name.to_owned(),
+        policy: None,
+    });
+    let rules = lines("-A ").map(|(chain, spec)| Rule {
+        chain: chain.to_owned(),
+        spec: spec.into(),
+    });
+    Table {
+        id: TableId {
+            backend: Backend::Nft,
+            family: Family::V4,
+            name: name.to_owned(),
+        },
+        chains: chains.collect(),
+        rules: rules.collect(),
+        is_incompatible: false,
+        hidden: None,
+    }
+}
 
 /// The nodes `n1` and `n2` with Flannel. Only the first one is read.
 fn flannel(backend: &str, host: HostFacts) -> (Cluster, Survey) {
@@ -24,24 +72,8 @@ fn flannel(backend: &str, host: HostFacts) -> (Cluster, Survey) {
         .into(),
         ..ClusterNode::default()
     };
-    let agent = |node: &str| Pod {
-        id: PodName {
-            namespace: "kube-flannel".to_owned(),
-            name: format!("flannel-{node}"),
-            uid: String::new(),
-        },
-        node: node.to_owned(),
-        component: Some(Component::Flannel),
-        workload: None,
-        assigned: None,
-        address: None,
-        is_ready: true,
-        uses_cluster_dns: false,
-        is_replaceable: true,
-        container: Default::default(),
-    };
     let survey = Survey {
-        pods: vec![agent("n1"), agent("n2")],
+        pods: vec![pod("n1", Component::Flannel), pod("n2", Component::Flannel)],
         hosts: [("n1".to_owned(), host)].into(),
         ..Survey::default()
     };

@@ -196,7 +196,11 @@ impl<'a> Network<'a> {
             .find(|known| **known == address)?;
         let filters = node.filters.as_ref()?;
         let text = if node.stack.link("kube-ipvs0").is_some() {
-            (!filters.ipvs.contains(&address)).then(|| format!("IPVS has no real server for the Service {address}"))?
+            let protocol: &str = if packet.kind == Kind::Service { "tcp" } else { "udp" };
+            let servers = filters.ipvs.as_ref()?.targets(address, protocol).endpoints;
+            servers
+                .are_none()
+                .then(|| format!("IPVS has no real server for the Service {address}"))?
         } else {
             let has_rule = filters
                 .services

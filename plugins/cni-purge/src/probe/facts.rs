@@ -8,7 +8,13 @@ use std::{
 use ipnet::IpNet;
 use serde::Serialize;
 
-use crate::{checks::PROBED, cli::Server, survey::Resolver, topic::Topic, traffic::Traffic};
+use crate::{
+    checks::PROBED,
+    cli::Server,
+    survey::{Resolver, rules::Rules},
+    topic::Topic,
+    traffic::Traffic,
+};
 
 /// How many packets stand out in a counter that other traffic raises too.
 pub const BURST: u64 = 40;
@@ -122,8 +128,8 @@ pub struct Filters {
     pub deletions: BTreeMap<String, String>,
     /// The rules with the addresses of the Services. Nothing if no rules could be read.
     pub services: Option<String>,
-    /// The virtual services that have a real server.
-    pub ipvs: BTreeSet<SocketAddr>,
+    /// Nothing if it is unread.
+    pub ipvs: Option<Rules>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

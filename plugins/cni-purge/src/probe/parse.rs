@@ -6,7 +6,7 @@ use upkeep::ssh::sections;
 
 use super::facts::{Answer, Filters, Kind, Link, Node, Packet, Route, Sandbox, Stack, Targets};
 use crate::{
-    survey::{Resolver, rules::of_ipvs},
+    survey::{Resolver, rules::Rules},
     traffic::network,
 };
 
@@ -111,7 +111,7 @@ pub fn filters(output: &[u8]) -> Filters {
         let text = String::from_utf8_lossy(section.content);
         match section.kind.as_str() {
             "services" => filters.services.get_or_insert_default().push_str(&text),
-            "ipvs" => filters.ipvs = of_ipvs(&text).into_keys().map(|(address, _)| address).collect(),
+            "ipvs" => filters.ipvs = Some(Rules::of_ipvs(&text)),
             _ => {
                 let mut place = section.name.clone();
                 let mut chain: &str = "";

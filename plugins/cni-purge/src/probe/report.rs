@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    net::IpAddr,
+    net::{IpAddr, SocketAddr},
 };
 
 use serde::Serialize;
@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     decide::unread::Unread,
+    survey::Reached,
     topic::{Found, Topic, on_nodes},
 };
 
@@ -49,6 +50,24 @@ impl Sent {
 }
 
 impl Report {
+    /// The Services that have answered.
+    pub fn reached(&self) -> Vec<Reached> {
+        let working = self.packets.iter().filter(|sent| sent.works == Some(true));
+        let each = working.filter_map(|sent| {
+            let (port, protocol) = match sent.kind {
+                Kind::Service => (443, "tcp"),
+                Kind::Dns => (53, "udp"),
+                _ => return None,
+            };
+            Some(Reached {
+                node: sent.from_node.clone(),
+                service: SocketAddr::new(sent.address, port),
+                protocol,
+            })
+        });
+        each.collect()
+    }
+
     /// Why the network is not known to work, each with its hint.
     pub fn problems(&self) -> impl Iterator<Item = (&str, &str)> {
         let found = self

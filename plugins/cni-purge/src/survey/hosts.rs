@@ -7,7 +7,7 @@ use std::{
 
 use upkeep::ssh::sections;
 
-use super::rules::{self, Rules};
+use super::rules::Rules;
 use crate::{
     facts::Cluster,
     traffic::{BGP, annotated, internal_ip},
@@ -46,6 +46,8 @@ pub struct HostFacts {
     pub ufw: String,
     /// Whether a ping from the first address to the second has got an answer.
     pub pings: BTreeMap<Pair, bool>,
+    /// The commands that are missing, have failed, or have taken too long.
+    pub failed: Vec<String>,
 }
 
 /// The other ends of those that are established.
@@ -119,6 +121,11 @@ pub fn choices(cluster: &Cluster, node: &str, annotation: &str) -> Vec<Choice> {
 }
 
 impl HostFacts {
+    /// `command` can also be the beginning of one.
+    pub fn has_failed(&self, command: &str) -> bool {
+        self.failed.iter().any(|failed| failed.starts_with(command))
+    }
+
     pub fn parse(output: &[u8]) -> Self {
         let mut facts = Self::default();
         for section in sections(output) {
@@ -130,9 +137,9 @@ impl HostFacts {
                 "neighbours" => facts.neighbours = Some(by_first_word(&text, "lladdr")),
                 "fdb" => facts.fdb = Some(by_first_word(&text, "dst")),
                 "subnet" => facts.subnet = Some(pairs(&text, '=')),
-                "ipvs" => facts.ipvs = rules::of_ipvs(&text),
-                "nft" => facts.nftables.extend(rules::of_nftables(&text)),
-                "connections" => facts.connections = Some(connections(&text)),
+                "ipvs" => facts.ipvs = Rules::of_ipvs(&text),
+                "nft" => facts.nftables.add_nftables(&text),
+                "connections" => facts.connections = connections(&text),
                 "pod" => facts
                     .sandboxes
                     .entry(section.name.replace('_', "-"))
@@ -151,7 +158,13 @@ impl HostFacts {
                 "zone" => facts.firewalld.0 = text,
                 "zones" => facts.firewalld.1 = text,
                 "ufw" => facts.ufw = text,
-                "pings" => facts.pings = text.lines().filter_map(ping).collect(),
+                "pings" => {
+                    facts.pings = text.lines().filter_map(ping).collect();
+                    if text.lines().any(|line| ping(line).is_none()) {
+                        facts.failed.push("ping".to_owned());
+                    }
+                }
+                "failed" => facts.failed.push(section.name),
                 _ => {}
             }
         }
@@ -189,17 +202,19 @@ fn first_address(list: &str) -> Option<IpAddr> {
         .find_map(|word| word.parse().ok())
 }
 
-fn connections(text: &str) -> Connections {
+/// Nothing if a line has an unknown format, because that can be the one that counts.
+fn connections(text: &str) -> Option<Connections> {
     let mut all = Connections::default();
     for line in text.lines() {
         let ends: Vec<SocketAddr> = line.split_whitespace().filter_map(|word| word.parse().ok()).collect();
         match ends[..] {
             [own, other] if own.port() == BGP || other.port() == BGP => all.bgp.push(other.ip().to_canonical()),
-            [own, other] if !PROXY_PORTS.contains(&own.port()) => all.of_proxy.push(other),
-            _ => {}
+            [own, _] if PROXY_PORTS.contains(&own.port()) => {}
+            [_, other] => all.of_proxy.push(other),
+            _ => return None,
         }
     }
-    all
+    Some(all)
 }
 
 /// Higher exit codes mean that ping is missing.

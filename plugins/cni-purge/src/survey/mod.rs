@@ -6,8 +6,11 @@ mod hosts;
 mod pods;
 pub mod rules;
 mod services;
+#[cfg(all(test, target_os = "linux"))]
+#[allow(clippy::unwrap_used)]
+pub mod tests;
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, net::SocketAddr, time::Duration};
 
 use futures::future::join_all;
 use k8s_openapi::api::core::v1::Node;
@@ -15,12 +18,14 @@ use kube::{ResourceExt as _, api::ListParams};
 use serde_json::Value;
 use upkeep::{Result, finding::Level, ssh::Script};
 
+#[cfg(test)]
+pub use self::services::Endpoint;
 pub use self::{
     configs::{Config, FLANNEL_FILE, FLANNEL_MAP},
     details::{Details, RESOLVED},
     hosts::{HostFacts, Resolver, choices},
     pods::{Component, Pod},
-    services::{Endpoint, Service},
+    services::{Port, Service},
 };
 use crate::{
     access::Access,
@@ -44,7 +49,18 @@ pub struct Survey {
     pub hosts: BTreeMap<String, HostFacts>,
     /// Only for a few nodes with a finding.
     pub details: BTreeMap<String, Details>,
+    /// Only for the nodes whose rules differ from the Services, and only if the run may send packets.
+    pub reached: Vec<Reached>,
     pub unread: Vec<Unread>,
+}
+
+/// A Service that has answered a pod of this node.
+#[derive(Debug)]
+pub struct Reached {
+    pub node: String,
+    pub service: SocketAddr,
+    /// `tcp`.
+    pub protocol: &'static str,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -114,6 +130,12 @@ impl Survey {
 
     pub fn dns(&self) -> Option<&Service> {
         self.services.iter().find(|service| service.is_dns)
+    }
+
+    pub fn reaches(&self, node: &str, service: SocketAddr, protocol: &str) -> bool {
+        self.reached
+            .iter()
+            .any(|one| one.node == node && one.service == service && one.protocol == protocol)
     }
 
     pub fn pods_of(&self, component: Component) -> impl Iterator<Item = &Pod> {

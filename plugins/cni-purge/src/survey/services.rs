@@ -44,6 +44,15 @@ pub struct Endpoint {
 }
 
 impl Service {
+    /// Each address with each port.
+    pub fn fronts(&self) -> impl Iterator<Item = (SocketAddr, &Port)> {
+        self.addresses.iter().flat_map(|address| {
+            self.ports
+                .iter()
+                .map(move |port| (SocketAddr::new(*address, port.number), port))
+        })
+    }
+
     pub fn endpoints_of<'a>(&'a self, port: &'a Port, address: IpAddr) -> impl Iterator<Item = &'a Endpoint> + Clone {
         self.endpoints
             .iter()

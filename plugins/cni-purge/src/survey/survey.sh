@@ -1,10 +1,10 @@
 # Prints what doctor compares with the objects of the cluster. It changes nothing, and decides nothing.
 # Each line of the input has two addresses: one of this node, and one of another node that it pings from there.
 
-# show KIND PROGRAM...: there is no section if the program fails.
+# show KIND PROGRAM...: what the program prints, or that it is missing, fails or takes too long.
 show() {
 	kind=$1 && shift
-	text=$(timeout 5 "$@" </dev/null) && section "$kind" '' "$text"
+	if text=$(timeout 5 "$@" </dev/null); then section "$kind" '' "$text"; else section failed "$*" ''; fi
 }
 
 kernel() (
@@ -37,8 +37,10 @@ pods() {
 	# shellcheck disable=SC2046 # These paths have no spaces.
 	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' /dev/null $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) |
 		while IFS=/: read -r _ _ pid _ pod; do
-			[ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || section pod "${pod#pod}" \
-				"$(timeout 1 grep -hE -D skip -m 50 -o '^ *(lo|eth0):|^(nameserver|search) .{1,250}' "/proc/$pid/net/dev" "/proc/$pid/root/etc/resolv.conf")"
+			[ ! "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || continue
+			text=$(timeout 1 grep -hE -D skip -m 50 -o '^ *(lo|eth0):|^(nameserver|search) .{1,250}' "/proc/$pid/net/dev" "/proc/$pid/root/etc/resolv.conf")
+			# grep exits with 2 if the pod has no such file.
+			if [ $? -le 2 ]; then section pod "${pod#pod}" "$text"; else section failed grep ''; fi
 		done
 }
 
@@ -53,7 +55,7 @@ settings() {
 }
 
 firewalls() {
-	! systemctl -q is-active firewalld || { show zone firewall-cmd --get-default-zone && show zones firewall-cmd --list-all-zones; }
+	! systemctl -q is-active firewalld || { show zone firewall-cmd --get-default-zone; show zones firewall-cmd --list-all-zones; }
 	! grep -q '^ENABLED=yes' /etc/ufw/ufw.conf || show ufw ufw status verbose
 }
 
