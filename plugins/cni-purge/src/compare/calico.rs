@@ -24,7 +24,7 @@ const IPIP: (&str, &str) = ("tunl0", "projectcalico.org/IPv4IPIPTunnelAddr");
 fn agent<'a>(scene: &Scene<'a>, node: &Node<'_>) -> Option<&'a Pod> {
     scene
         .only_cni(node, Component::Calico)
-        .filter(|_| !node.local.pins.iter().any(|pin| pin.contains("cali_v4_routes")))
+        .filter(|_| node.local.has_all_pins() && !node.local.pins.iter().any(|pin| pin.contains("cali_v4_routes")))
 }
 
 /// Only where the agent is not Ready: BGP can run without peers.

@@ -40,6 +40,10 @@ pub fn of_kubelet(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
     if serves_dns(scene, node, own) {
         return of_pods(scene, node);
     }
+    // A cache on the node can have any address.
+    if !node.local.has_all_links() {
+        return None;
+    }
     // A name server of the site can forward to the cluster.
     let is_certain: bool = cidrs(scene.cluster, |source| *source == RangeSource::ServiceSubnet)
         .iter()
@@ -107,7 +111,11 @@ pub fn forwarding_loop(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem
     let pod: &Pod = scene
         .pods_on(node.name)
         .find(|pod| pod.component == Some(Component::Dns) && !pod.is_ready)?;
-    let details: &Details = scene.survey.details.get(node.name)?;
+    let details: &Details = scene
+        .survey
+        .details
+        .get(node.name)
+        .filter(|details| details.knows_upstream())?;
     let is_itself = |address: &IpAddr| {
         address.is_loopback()
             || scene

@@ -180,7 +180,8 @@ fn compare(scene: &Scene<'_>, node: &Node<'_>, rules: &Rules, nat: Option<&Table
                 continue;
             };
             let text: String = difference.text(&format!("the Service {} ({front})", service.name));
-            match (scene.survey.reaches(node.name, front, &port.protocol), difference) {
+            let works: bool = scene.survey.reaches(node.name, front, &port.protocol) && !is_cached(node, front.ip());
+            match (works, difference) {
                 (true, Difference::NoWay) => return Comparison::unread(Gap::Contradicted),
                 (true, _) => comparison.note(Gap::Outranked(text)),
                 (false, _) => differences.push(text),
@@ -189,6 +190,11 @@ fn compare(scene: &Scene<'_>, node: &Node<'_>, rules: &Rules, nat: Option<&Table
         comparison.differences.extend(differences.into_iter().next());
     }
     comparison
+}
+
+/// A DNS cache on the node can answer at the address of the Service, without any rule.
+fn is_cached(node: &Node<'_>, service: IpAddr) -> bool {
+    node.link_with(service).is_some_and(|link| link.name != "kube-ipvs0")
 }
 
 fn compare_jumps(nat: &Table, comparison: &mut Comparison) {

@@ -73,7 +73,7 @@ impl<'a> Scene<'a> {
         let agents = self
             .pods_on(node.name)
             .filter(|pod| pod.component.is_some_and(Component::is_agent) && !pod.id.name.contains("multus"));
-        let is_read: bool = !node.local.links.is_empty() && !node.routes.is_empty();
+        let is_read: bool = node.local.has_all_links() && node.local.has_all_ipv4_routes() && !node.routes.is_empty();
         self.working(node.name, component)
             .filter(|_| is_read && agents.count() == 1)
     }

@@ -1,5 +1,6 @@
 //! What the kernel of the drills cannot show: it has no WireGuard, and their hosts have no ufw.
 
+mod healthy;
 mod rules;
 
 use super::{Scene, firewall, problems};

@@ -40,6 +40,17 @@ impl Details {
             .find_map(|key| self.kubelet.iter().rfind(|setting| setting.key == *key))
     }
 
+    /// Without the configuration of the kubelet, the file in `upstream` is only its default.
+    pub fn knows_upstream(&self) -> bool {
+        if self.setting(&["--resolv-conf"]).is_some() {
+            return true;
+        }
+        match self.setting(&["--config"]) {
+            Some(flag) => self.kubelet.iter().any(|setting| setting.file == flag.value),
+            None => self.setting(&["--kubeconfig"]).is_some(),
+        }
+    }
+
     fn of(own: &Reading, peer: Option<&Reading>, pods: &[&Pod]) -> Self {
         let servers = |file: &str| Resolver::parse(own.file(file).unwrap_or_default()).servers;
         let errors = pods.iter().map(|Pod { id, container, .. }| {

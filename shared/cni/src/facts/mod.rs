@@ -2,6 +2,7 @@
 
 mod cluster;
 mod files;
+mod gaps;
 mod identity;
 mod network;
 mod objects;

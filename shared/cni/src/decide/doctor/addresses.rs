@@ -96,7 +96,9 @@ pub fn other_link(context: &Context<'_>, findings: &mut Vec<Finding>) {
 fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> Problem {
     let (title, local) = (&entry.title, context.local(node));
     let has_it = |link: &&Link| link.addresses.iter().any(|text| address(text) == Some(chosen));
-    let link = local.map(|local| local.links.iter().find(has_it));
+    let link = local
+        .filter(|local| local.has_all_links())
+        .map(|local| local.links.iter().find(has_it));
     let (level, text) = match link {
         Some(None) => (
             Level::Crit,

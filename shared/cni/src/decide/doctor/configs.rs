@@ -64,7 +64,9 @@ fn is_stock(local: &Local, config: &Config) -> bool {
             .iter()
             .any(|sandbox| sandbox.id == result.sandbox)
     });
-    is_local_only(config) && !is_used || config.plugins.iter().all(|plugin| plugin.kind == "loopback")
+    // nerdctl keeps the networks of its own containers in the same folder.
+    let is_of_runtime: bool = is_local_only(config) || file(config).starts_with("nerdctl-");
+    is_of_runtime && !is_used || config.plugins.iter().all(|plugin| plugin.kind == "loopback")
 }
 
 /// Runtimes ignore files with other endings.
@@ -147,6 +149,9 @@ pub fn several(context: &Context<'_>, findings: &mut Vec<Finding>) {
 pub fn unnoticed(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C11", findings, |node| {
         let runtime = &node.local.runtime;
+        if node.local.has_failed("crictl", "info") {
+            return None;
+        }
         if let Some(unit) = unit_with_old_configuration(node.local)
             && node.local.configs.is_empty()
             && !runtime.version.is_empty()

@@ -19,7 +19,9 @@ pub fn configurations(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let local = node.local;
         let read = local.runtime.config_folder.trim_end_matches('/');
         let agents = context.cluster.agents.iter();
-        let agents = agents.filter(|agent| agent.ready_on.contains(node.name) && !read.is_empty());
+        // Without the status of the runtime, its folder is a guess.
+        let is_known: bool = !read.is_empty() && !local.has_failed("crictl", "info");
+        let agents = agents.filter(|agent| agent.ready_on.contains(node.name) && is_known);
         let found = agents.filter_map(|agent| {
             let written = agent.config_folder.as_deref()?;
             // One of the folders can be a link to the other one.

@@ -1,5 +1,7 @@
 //! C16 and C20: settings of the node that stop or delete what a CNI needs.
 
+use ipnet::IpNet;
+
 use super::{
     super::{
         Claim, Item,
@@ -101,7 +103,7 @@ pub fn forward_policy(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let policy = chains
                 .find(|chain| chain.name == "FORWARD")
                 .and_then(|chain| chain.policy.as_deref());
-            policy == Some("DROP") && !accepts_pods(context, local, table)
+            policy == Some("DROP") && !table.is_incompatible && !accepts_pods(context, local, table)
         })?;
         let program = match closed.id.backend {
             Backend::Legacy => "iptables-legacy",
@@ -131,11 +133,18 @@ fn accepts_pods(context: &Context<'_>, local: &Local, table: &Table) -> bool {
         let is_for_pods = ["-i", "-o"]
             .iter()
             .any(|option| rule.option(option).is_some_and(|link| is_of_pods(&link)))
-            || pools.any(|pool| rule.args().any(|arg| arg == *pool))
+            || pools.any(|pool| rule.args().any(|arg| covers(&arg, pool)))
             || rule.args().count() == 2;
         // The firewall plugin has the chain CNI-FORWARD.
         target == "CNI-FORWARD" || chains.any(|chain| chain.matches(&target)) || (target == "ACCEPT" && is_for_pods)
     })
+}
+
+fn covers(cidr: &str, pool: &str) -> bool {
+    match (cidr.parse::<IpNet>(), pool.parse::<IpNet>()) {
+        (Ok(cidr), Ok(pool)) => cidr.contains(&pool),
+        _ => false,
+    }
 }
 
 /// C16: firewalld deletes rules of other programs when it reloads.
@@ -163,6 +172,9 @@ pub fn networkd(context: &Context<'_>, findings: &mut Vec<Finding>) {
         ("ManageForeignRoutes", "routes"),
     ];
     context.each_node("C20", findings, |node| {
+        if node.local.has_failed("systemd-analyze", "cat-config") {
+            return None;
+        }
         let settings = node.local.networkd.as_ref()?;
         let has = |what: &str| {
             let entry = |claim: &Claim| context.catalogue.entry(&claim.cni);

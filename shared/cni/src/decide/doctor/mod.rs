@@ -23,6 +23,8 @@ mod sandboxes;
 mod services;
 #[cfg(test)]
 pub(super) mod testing;
+#[cfg(test)]
+mod tests;
 mod token;
 mod versions;
 

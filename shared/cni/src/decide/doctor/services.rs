@@ -66,15 +66,17 @@ pub fn rules(context: &Context<'_>, findings: &mut Vec<Finding>) {
         });
         let mut claims = node.claims.iter();
         let has_programs = !local.filters.is_empty() || claims.any(|claim| matches!(claim.item, Item::Pin(_)));
-        (needs_proxy && is_complete(local) && !has_programs && !has_services(local)).then(|| {
-            let text = "Services do not work: kube-proxy has not created its chain KUBE-SERVICES";
-            let proxy = context.catalogue.entry("kube-proxy");
-            let hint = match proxy.is_some_and(|entry| context.is_removed(node, entry)) {
-                true => INSTALL_PROXY,
-                false => &check_proxy(),
-            };
-            Problem::new(Level::Crit, text, hint)
-        })
+        (needs_proxy && is_complete(local) && local.has_all_pins() && !has_programs && !has_services(local)).then(
+            || {
+                let text = "Services do not work: kube-proxy has not created its chain KUBE-SERVICES";
+                let proxy = context.catalogue.entry("kube-proxy");
+                let hint = match proxy.is_some_and(|entry| context.is_removed(node, entry)) {
+                    true => INSTALL_PROXY,
+                    false => &check_proxy(),
+                };
+                Problem::new(Level::Crit, text, hint)
+            },
+        )
     });
 }
 

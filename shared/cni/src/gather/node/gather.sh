@@ -146,6 +146,7 @@ network() {
 # What only doctor needs.
 settings() {
 	show listeners ss -lntup
+	command -v findmnt >/dev/null || section error findmnt 'findmnt is not installed'
 	section sysctls '' "$(grep -H '' /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv4/conf/*/rp_filter \
 		/proc/sys/net/ipv6/conf/all/forwarding /proc/sys/net/bridge/bridge-nf-call-ip*tables)"
 	if systemctl is-active systemd-networkd >/dev/null; then
@@ -205,7 +206,7 @@ runtime() {
 	if try version crictl version; then
 		version=$text
 		info=$($limit crictl info </dev/null | hide)
-		section info 'crictl info' "$info"
+		if [ "$info" ]; then section info 'crictl info' "$info"; else section error 'crictl info' 'it fails, or gives no response in 5 seconds'; fi
 		show sandboxes crictl pods -o json
 		case $text in *'"id"'*)
 			section namespaces 'crictl inspectp' "$(printf '%s\n' "$text" | ids | xargs -r $limit crictl inspectp -q | shorten)"
@@ -274,6 +275,11 @@ list() (
 	[ -z "$passing" ] || printf '%s\0' $passing | xargs -0 stat $2 -c '%f %s %Y %n'
 )
 
+# listed CODE KIND NAME: the section for the output of `list` in $text. stat also fails if one of the files has just been deleted.
+listed() {
+	if [ "$1" = 0 ] || [ "$text" ]; then section "$2" "$3" "$text"; else section error stat 'it shows no file'; fi
+}
+
 # The real paths of the folders in $paths, if a symbolic link leads to them. Mount points have only real paths.
 resolve() (
 	set -f
@@ -286,7 +292,8 @@ resolve() (
 files() {
 	patterns=$(printf '%s\n' "$folder" "$folder/*" '/var/lib/cni/results/*' '/var/lib/cni/cache/results/*' && cat)
 	paths=$(matching)
-	section files stat "$(list -L; list -e -L)"
+	text=$(list -L; list -e -L)
+	listed $? files stat
 	resolve
 	# Where people and packages install plugins.
 	for path in /opt/cni/bin/* /etc/cni/bin/* /usr/lib/cni/* /usr/libexec/cni/*; do
@@ -295,7 +302,8 @@ files() {
 	for folder in $(setting PluginDirs); do
 		patterns="$folder/*"
 		paths=$(matching)
-		section plugins "$folder" "$(list -e -L)"
+		text=$(list -e -L)
+		listed $? plugins "$folder"
 		section mount "$folder" "$(findmnt -n -o OPTIONS -T "$folder")"
 	done
 }

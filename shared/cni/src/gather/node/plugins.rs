@@ -140,7 +140,8 @@ fn no_connection(text: &str) -> Option<String> {
     let (said, code) = ended(text);
     let failure = match code? {
         0 => None,
-        code if TIMED_OUT.contains(&code) => Some("no response in 5 seconds"),
+        // A busy node can need that time to start bash.
+        code if TIMED_OUT.contains(&code) => said.contains("connecting").then_some("no response in 5 seconds"),
         _ => FAILURES.into_iter().find(|failure| said.contains(failure)),
     };
     failure.map(str::to_owned)

@@ -46,7 +46,7 @@ ask() {
 			;;
 		server)
 			if [ "$limit" ] && command -v bash >/dev/null; then
-				section server "$rest" "$(run $limit bash -c 'exec 3<>"/dev/tcp/$0/$1"' "${rest% *}" "${rest#* }")"
+				section server "$rest" "$(run $limit bash -c 'echo connecting; exec 3<>"/dev/tcp/$0/$1"' "${rest% *}" "${rest#* }")"
 			fi
 			;;
 		esac

@@ -193,3 +193,16 @@ fn the_script_finds_the_folders_of_the_runtime() {
     let output = String::from_utf8(run("sh", &script, info)).unwrap();
     assert_eq!(output, "/etc/cni/net.d\n/opt/cni/bin\n/usr/lib/cni\n");
 }
+
+#[test]
+fn a_folder_is_not_empty_if_stat_fails() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("calico"), "").unwrap();
+    let script = format!(
+        "{}\nxargs() {{ return 127; }}\nfolder={} info='\"PluginDirs\": \"'$folder'\"'\nfiles",
+        functions(),
+        folder.path().display()
+    );
+    let local = parse::local(&run("sh", &script, ""));
+    assert_eq!((local.plugin_files, local.unread.contains_key("stat")), (None, true));
+}

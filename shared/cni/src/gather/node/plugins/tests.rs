@@ -109,3 +109,12 @@ fn answers_of_real_plugins() {
         assert_eq!(version("version", other), PluginVersion::default(), "{other}");
     }
 }
+
+#[test]
+fn a_timeout_counts_only_after_the_connection_has_begun() {
+    assert_eq!(no_connection("\n124"), None);
+    assert_eq!(
+        no_connection("connecting\n\n124").as_deref(),
+        Some("no response in 5 seconds")
+    );
+}
