@@ -247,6 +247,7 @@ impl Doctor<'_> {
             beyond: Beyond {
                 services: &survey.services,
                 outside: self.cli.probe_to.as_ref(),
+                typha_port: survey.typha_port(),
             },
         }
         .run()

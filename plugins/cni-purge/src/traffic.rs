@@ -8,6 +8,8 @@ use upkeep::health::methods::{is_plain, on_node};
 use crate::facts::{Cluster, ClusterNode, Link, Local, RangeSource};
 
 pub const BGP: u16 = 179;
+/// The agents of Calico get all objects from it, if the cluster has it.
+const TYPHA: &str = "Typha";
 /// The annotations with the address of a node that Flannel and Calico use.
 pub const FLANNEL_ADDRESS: &str = "flannel.alpha.coreos.com/public-ip";
 pub const CALICO_ADDRESS: &str = "projectcalico.org/IPv4Address";
@@ -105,6 +107,12 @@ impl Traffic {
         }
     }
 
+    pub fn with_typha(mut self, port: Option<u16>) -> Self {
+        self.needs
+            .extend(port.map(|port| Need::Port("tcp", port, TYPHA.to_owned())));
+        self
+    }
+
     /// The step against a rule such as `iptables-nft -t filter -A INPUT -j DROP`. A rule for all packets stays, and so does a policy.
     pub fn opening(&self, node: &str, rule: &str) -> Option<String> {
         let words: Vec<&str> = rule.split(' ').collect();
@@ -139,6 +147,12 @@ impl Traffic {
     }
 }
 
+impl Need {
+    pub fn is_typha(&self) -> bool {
+        matches!(self, Self::Port(_, _, user) if user == TYPHA)
+    }
+}
+
 impl fmt::Display for Need {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -151,7 +165,7 @@ impl fmt::Display for Need {
 /// `IP protocol 4 (IPIP) and TCP port 179 (BGP)`.
 impl fmt::Display for Traffic {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let has_tunnel: bool = self.needs.iter().any(|need| !matches!(need, Need::Port(_, BGP, _)));
+        let has_tunnel: bool = self.needs.iter().any(|need| !matches!(need, Need::Port("tcp", ..)));
         let direct: Option<String> = (!has_tunnel).then(|| "packets with the addresses of pods".to_owned());
         out.write_str(&Vec::from_iter(self.needs.iter().map(Need::to_string).chain(direct)).join(" and "))
     }

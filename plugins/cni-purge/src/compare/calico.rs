@@ -36,7 +36,7 @@ pub fn sessions(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
         || {
             let hint: String = format!(
                 "a guess: a firewall or a security group; allow {} between all nodes",
-                Traffic::of(node.local, scene.cluster)
+                Traffic::of(node.local, scene.cluster).with_typha(scene.survey.typha_port())
             );
             vec![
                 Problem::new(

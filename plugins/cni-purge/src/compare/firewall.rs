@@ -1,16 +1,20 @@
 //! C42: after a symptom, the firewall that lacks what the pod network needs. No repair changes it.
 
+pub(super) mod firewalld;
+mod ufw;
+
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-use upkeep::health::methods::{has_port, is_plain, on_node};
+use upkeep::health::methods::has_port;
 
 use super::{Node, Scene};
 use crate::{
     diagnosis::Problem,
     facts::{Rule, Table},
+    survey::Component,
     topic::{Found, Topic},
-    traffic::{BGP, Need, Traffic, internal_ip, is_of_cluster, network},
+    traffic::{Need, Traffic, internal_ip, is_of_cluster, network},
 };
 
 /// What a firewall allows.
@@ -24,12 +28,18 @@ struct Allowed<'a> {
     forwarded: Vec<IpNet>,
 }
 
+/// A firewall that lacks something.
+struct Verdict {
+    problem: Problem,
+    missing: Traffic,
+}
+
 pub fn closed(scene: &Scene<'_>, findings: &[Found]) -> Vec<Problem> {
-    let has = |topics: &[Topic]| {
-        findings
-            .iter()
-            .any(|found| topics.contains(&found.topic) && found.causes(findings).is_empty())
-    };
+    let unexplained: Vec<&Found> = findings
+        .iter()
+        .filter(|found| found.causes(findings).is_empty())
+        .collect();
+    let has = |topics: &[Topic]| unexplained.iter().any(|found| topics.contains(&found.topic));
     let has_loss: bool = has(&[
         Topic::Filter,
         Topic::Bgp,
@@ -38,15 +48,30 @@ pub fn closed(scene: &Scene<'_>, findings: &[Found]) -> Vec<Problem> {
         Topic::LostDns,
     ]);
     let each = scene.nodes.iter().filter_map(|node| {
-        let traffic = Traffic::of(node.local, scene.cluster);
-        let managed: Option<Problem> = has_loss
-            .then(|| firewalld(scene, node, &traffic).or_else(|| ufw(scene, node, &traffic)))
-            .flatten();
-        managed.or_else(|| {
-            has(&[Topic::Bgp, Topic::Agent])
-                .then(|| bgp_rule(scene, node, &traffic))
-                .flatten()
-        })
+        let traffic = Traffic::of(node.local, scene.cluster).with_typha(scene.survey.typha_port());
+        let runs_typha: bool = scene.pod(node.name, Component::Typha).is_some();
+        // An agent that does not reach Typha never gets Ready.
+        let other_agent_fails: bool = unexplained
+            .iter()
+            .any(|found| found.topic == Topic::Agent && found.nodes.iter().any(|name| name != node.name));
+        // Typha can move to any node, so the commands open its port also where that explains nothing.
+        let explains_symptom = |need: &Need| match need.is_typha() {
+            true => runs_typha && (has_loss || other_agent_fails),
+            false => has_loss,
+        };
+        let managed: Option<Verdict> = [firewalld::verdict, ufw::verdict]
+            .into_iter()
+            .filter_map(|verdict| verdict(scene, node, &traffic))
+            .find(|Verdict { missing, .. }| {
+                missing.needs.iter().any(explains_symptom) || (has_loss && !missing.pod_cidrs.is_empty())
+            });
+        let mut suspects = traffic.needs.iter().filter(|need| match need.is_typha() {
+            true => explains_symptom(need),
+            false => has(&[Topic::Bgp, Topic::Agent]),
+        });
+        managed
+            .map(|verdict| verdict.problem)
+            .or_else(|| suspects.find_map(|need| blocking_rule(scene, node, &traffic, need)))
     });
     each.collect()
 }
@@ -64,13 +89,7 @@ impl Allowed<'_> {
 
     /// The problem without a hint, and what is missing.
     fn lacks(&self, scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic, name: &str) -> Option<(Problem, Traffic)> {
-        let mut others = scene
-            .cluster
-            .nodes
-            .iter()
-            .filter(|other| other.name != node.name)
-            .filter_map(internal_ip);
-        let trusts_nodes: bool = others.all(|address| self.sources.iter().any(|source| source.contains(&address)));
+        let trusts_nodes: bool = has_other_nodes(&self.sources, scene, node);
         let missing = Traffic {
             needs: traffic
                 .needs
@@ -110,96 +129,25 @@ impl Allowed<'_> {
     }
 }
 
-/// The words of a line of a zone.
-fn field<'a>(zone: &'a str, key: &'a str) -> impl Iterator<Item = &'a str> {
-    zone.lines()
-        .filter_map(move |line| line.trim().strip_prefix(key))
-        .flat_map(str::split_whitespace)
+/// The interface with the InternalIP.
+fn uplink<'a>(node: &Node<'a>) -> Option<&'a str> {
+    Some(&node.link_with(internal_ip(node.object?)?)?.name)
 }
 
-fn firewalld(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> Option<Problem> {
-    let (default, text) = &node.host.firewalld;
-    let text: String = text.replace("\n\t\n", "\n");
-    let zones: Vec<(&str, &str)> = text
-        .split("\n\n")
-        .filter_map(|zone| Some((zone.split_whitespace().next()?, zone)))
-        .collect();
-    let uplink: &str = &node.link_with(internal_ip(node.object?)?)?.name;
-    let of_uplink = zones
-        .iter()
-        .find(|(_, zone)| field(zone, "interfaces:").any(|name| name == uplink));
-    let is_open = |zone: &str| field(zone, "target:").any(|target| target == "ACCEPT");
-    let (name, zone) = of_uplink
-        .or(zones.iter().find(|(name, _)| name == default))
-        .filter(|(name, zone)| is_plain(name) && !is_open(zone))?;
-    let open = zones.iter().filter(|(_, zone)| is_open(zone));
-    let sources: Vec<IpNet> = open
-        .clone()
-        .flat_map(|(_, zone)| field(zone, "sources:"))
-        .filter_map(network)
-        .collect();
-    let has_pod_interfaces: bool = open.flat_map(|(_, zone)| field(zone, "interfaces:")).any(is_of_cluster);
-    let allowed = Allowed {
-        ports: ["ports:", "services:", "protocols:"]
-            .into_iter()
-            .flat_map(|key| field(zone, key))
-            .collect(),
-        forwarded: if has_pod_interfaces {
-            traffic.pod_cidrs.clone()
-        } else {
-            sources.clone()
-        },
-        sources,
+fn has_other_nodes(sources: &[IpNet], scene: &Scene<'_>, node: &Node<'_>) -> bool {
+    let others = scene.cluster.nodes.iter().filter(|other| other.name != node.name);
+    others
+        .filter_map(internal_ip)
+        .all(|address| sources.iter().any(|source| source.contains(&address)))
+}
+
+/// The probe connects to neither BGP nor Typha, so no counter shows this rule.
+fn blocking_rule(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic, need: &Need) -> Option<Problem> {
+    let Need::Port("tcp", port, _) = *need else {
+        return None;
     };
-    let (problem, missing) = allowed.lacks(scene, node, traffic, &format!("firewalld (zone {name})"))?;
-    let ports = missing.needs.iter().map(|need| match need {
-        Need::Ipip => format!("--zone={name} --add-protocol=4"),
-        Need::Port(protocol, port, _) => format!("--zone={name} --add-port={port}/{protocol}"),
-    });
-    let all = ports.chain(
-        missing
-            .pod_cidrs
-            .iter()
-            .map(|cidr| format!("--zone=trusted --add-source={cidr}")),
-    );
-    // A reload could delete the rules of other programs.
-    let lines: String = all.map(|flags| format!("firewall-cmd $p {flags}; ")).collect();
-    Some(problem.hint(on_node(
-        node.name,
-        &format!("for p in \"\" --permanent; do {lines}done"),
-    )))
-}
-
-/// Flannel and Calico accept what they forward before the policy of ufw counts.
-fn ufw(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> Option<Problem> {
-    let status: &str = &node.host.ufw;
-    (status.starts_with("Status: active") && !status.contains("allow (incoming)")).then_some(())?;
-    let mut allowed = Allowed {
-        forwarded: traffic.pod_cidrs.clone(),
-        ..Allowed::default()
-    };
-    for (to, from) in status.lines().filter_map(|line| line.split_once("ALLOW IN")) {
-        allowed.ports.extend(to.split_whitespace());
-        allowed.sources.extend(
-            from.split_whitespace()
-                .filter(|_| to.trim() == "Anywhere")
-                .filter_map(network),
-        );
-    }
-    // Calico accepts IPIP from its nodes itself.
-    allowed.ports.push("ipip");
-    let (problem, missing) = allowed.lacks(scene, node, traffic, "ufw")?;
-    let lines = missing.needs.iter().filter_map(|need| match need {
-        Need::Ipip => None,
-        Need::Port(protocol, port, _) => Some(format!("ufw allow {port}/{protocol}")),
-    });
-    Some(problem.hint(on_node(node.name, &Vec::from_iter(lines).join(" && "))))
-}
-
-/// The probe sends no BGP, so no counter shows this rule.
-fn bgp_rule(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> Option<Problem> {
     let nodes: Vec<IpAddr> = scene.cluster.nodes.iter().filter_map(internal_ip).collect();
-    let concerns_bgp = |rule: &&Rule| {
+    let concerns_port = |rule: &&Rule| {
         let mut ports = ["--dport", "--dports", "--sport", "--sports", "--ports"]
             .into_iter()
             .filter_map(|option| rule.option(option));
@@ -207,7 +155,7 @@ fn bgp_rule(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> Option<Pro
             .into_iter()
             .filter_map(|option| network(&rule.option(option)?));
         !is_of_cluster(&rule.chain)
-            && ports.any(|ports| has_port(&ports, BGP))
+            && ports.any(|ports| has_port(&ports, port))
             && ends.all(|cidr| nodes.iter().any(|address| cidr.contains(address)))
             && !rule.args().any(|word| word == "!" || word == "udp")
     };
@@ -215,11 +163,10 @@ fn bgp_rule(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> Option<Pro
         let first: &Rule = table
             .rules
             .iter()
-            .find(concerns_bgp)
+            .find(concerns_port)
             .filter(|rule| matches!(rule.target().as_deref(), Some("DROP" | "REJECT")))?;
         Some(rule_text(table, first))
     };
-    crate::traffic::speaks_bgp(node.local).then_some(())?;
     let rule: String = node.local.tables.iter().find_map(blocking)?;
     let hint: String = traffic.opening(node.name, &rule)?;
     Some(
@@ -227,7 +174,7 @@ fn bgp_rule(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> Option<Pro
             "C42",
             Topic::Firewall,
             node.name,
-            format!("a filter rule blocks TCP port {BGP} (BGP): {rule}"),
+            format!("a filter rule blocks {need}: {rule}"),
         )
         .hint(hint),
     )

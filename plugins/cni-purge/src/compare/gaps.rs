@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use upkeep::{finding::Level, ui::list};
 
-use super::{Node, Scene, rules};
+use super::{Node, Scene, firewall::firewalld, rules};
 use crate::{decide::unread::Unread, survey::Component};
 
 /// Only those that a wanted check needs.
@@ -67,6 +67,11 @@ fn parts(scene: &Scene<'_>, node: &Node<'_>) -> Vec<Part> {
             checks: &["C42"],
             text: "the rules of its firewall; firewall-cmd or ufw fails",
             is_unread: host.has_failed("firewall-cmd") || host.has_failed("ufw"),
+        },
+        Part {
+            checks: &["C42"],
+            text: "what the rich rules of firewalld allow",
+            is_unread: firewalld::has_unread_rules(scene, node),
         },
         Part {
             checks: &["C04"],

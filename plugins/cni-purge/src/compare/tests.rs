@@ -1,5 +1,6 @@
 //! What the kernel of the drills cannot show: it has no WireGuard, and their hosts have no ufw.
 
+mod firewalls;
 mod healthy;
 mod rules;
 

@@ -63,6 +63,8 @@ pub struct Beyond<'a> {
     /// One of them can have a NodePort.
     pub services: &'a [Service],
     pub outside: Option<&'a Server>,
+    /// No packet goes there, but the commands for a firewall open it.
+    pub typha_port: Option<u16>,
 }
 
 impl Probe<'_> {
@@ -180,7 +182,7 @@ impl Probe<'_> {
                 traffic: self
                     .access
                     .local(name)
-                    .map(|local| Traffic::of(local, &self.access.cluster))
+                    .map(|local| Traffic::of(local, &self.access.cluster).with_typha(self.beyond.typha_port))
                     .unwrap_or_default(),
                 address: self
                     .access

@@ -36,6 +36,8 @@ use crate::{
 };
 
 const SCRIPT: Script = Script::on_node(include_str!("survey.sh"));
+/// The default, for a user who may not read EndpointSlices.
+const TYPHA_PORT: u16 = 5_473;
 
 #[derive(Debug, Default)]
 pub struct Survey {
@@ -130,6 +132,15 @@ impl Survey {
 
     pub fn dns(&self) -> Option<&Service> {
         self.services.iter().find(|service| service.is_dns)
+    }
+
+    /// The port on which the agents of Calico connect to Typha. Nothing if the cluster has none.
+    pub fn typha_port(&self) -> Option<u16> {
+        let pod: &Pod = self.pods_of(Component::Typha).next()?;
+        let name: String = format!("{}/{}", pod.id.namespace, Component::Typha.name());
+        let service = self.services.iter().find(|service| service.name == name);
+        let endpoint = service.and_then(|service| service.endpoints.first());
+        Some(endpoint.map_or(TYPHA_PORT, |endpoint| endpoint.address.port()))
     }
 
     pub fn reaches(&self, node: &str, service: SocketAddr, protocol: &str) -> bool {
