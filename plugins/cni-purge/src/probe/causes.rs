@@ -16,6 +16,8 @@ use crate::topic::Topic;
 /// The gateway of the pods of Calico. The node answers for it by proxy ARP.
 const PROXIED: IpAddr = IpAddr::V4(Ipv4Addr::new(169, 254, 1, 1));
 const TUNNELS: [&str; 4] = ["vxlan.calico", "tunl0", "flannel.1", "cilium_vxlan"];
+/// The CNI of a node with one of these can implement Services by BPF programs.
+const BPF_LINKS: [&str; 2] = ["cilium_host", "bpfin.cali"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cause<'a> {
@@ -201,14 +203,16 @@ impl<'a> Network<'a> {
             servers
                 .are_none()
                 .then(|| format!("IPVS has no real server for the Service {address}"))?
+        } else if !filters.failed.is_empty() {
+            return None;
         } else {
             let has_rule = filters
                 .services
                 .as_ref()?
                 .split([' ', '/', ',', '\t'])
                 .any(|word| word.parse() == Ok(address.ip()));
-            (!has_rule && node.stack.link("cilium_host").is_none())
-                .then(|| format!("kube-proxy has no rule for the Service {address}"))?
+            let has_programs: bool = BPF_LINKS.iter().any(|name| node.stack.link(name).is_some());
+            (!has_rule && !has_programs).then(|| format!("kube-proxy has no rule for the Service {address}"))?
         };
         Some(
             cause(

@@ -75,6 +75,8 @@ pub struct Node {
     pub address: Option<IpAddr>,
     /// The address that it finds for the server of `--probe-to`.
     pub outside: Option<IpAddr>,
+    /// Whether its search for that address is missing, or has not ended in time.
+    pub is_outside_unread: bool,
     /// Only read after a packet was lost.
     pub filters: Option<Filters>,
 }
@@ -130,6 +132,8 @@ pub struct Filters {
     pub services: Option<String>,
     /// Nothing if it is unread.
     pub ipvs: Option<Rules>,
+    /// The programs that have not shown all their rules.
+    pub failed: BTreeSet<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

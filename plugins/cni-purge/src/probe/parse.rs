@@ -25,6 +25,7 @@ pub fn node(name: &str, output: &[u8], targets: &Targets) -> Node {
                     .filter_map(|word| word.parse().ok())
                     .min_by_key(IpAddr::is_ipv6)
             }
+            "failed" => node.is_outside_unread = true,
             "off" => node.off = text.lines().map(str::to_owned).collect(),
             _ => node.sandboxes.extend(sandboxes(&section.name, &text, targets)),
         }
@@ -111,6 +112,7 @@ pub fn filters(output: &[u8]) -> Filters {
         let text = String::from_utf8_lossy(section.content);
         match section.kind.as_str() {
             "services" => filters.services.get_or_insert_default().push_str(&text),
+            "failed" => drop(filters.failed.insert(section.name.clone())),
             "ipvs" => filters.ipvs = Some(Rules::of_ipvs(&text)),
             _ => {
                 let mut place = section.name.clone();
@@ -192,7 +194,10 @@ pub fn answer(packet: &Packet<'_>, code: &str, text: &str) -> Answer {
         },
         ("0", Kind::Tcp | Kind::Udp) if text != "open" => Answer::Sent,
         ("0", _) => Answer::Works,
-        _ => Answer::Lost,
+        // The codes of ping and bash, and those of `timeout`.
+        ("1" | "2" | "124" | "143", _) => Answer::Lost,
+        ("slow", _) => Answer::Unknown("the node is too busy to send it in time".to_owned()),
+        (code, _) => Answer::Unknown(format!("its program has exited with {code}")),
     }
 }
 

@@ -13,7 +13,11 @@ look() {
 	text=$(stack $$) || exit
 	section node '' "$text"
 	section off '' "$(cd /proc/sys/net && grep -slx 0 ipv?/conf/*/forwarding ipv4/conf/*/proxy_arp)"
-	read -r name && section outside '' "$(timeout 3 getent ahosts "$name")"
+	if read -r name; then
+		text=$(timeout 10 getent ahosts "$name")
+		# getent exits with 2 if the name has no address.
+		case $? in 0 | 2) section outside '' "$text" ;; *) section failed getent '' ;; esac
+	fi
 	seen=''
 	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) /proc/[0-9]*/cgroup |
 		while IFS=/: read -r _ _ pid _ pod; do
@@ -30,24 +34,26 @@ filters() {
 	for backend in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy; do
 		[ ${backend#*-} = nft ] || grep -qs . "/proc/net/${backend%tables*}_tables_names" || continue
 		program=$(saver ${backend%-*} ${backend#*-})
-		rules=$($(lender "$program") "$program" -c 2>/dev/null) || continue
+		rules=$($(lender "$program") "$program" -c 2>/dev/null) || { section failed "$program" '' && continue; }
+		case $rules in *"' is incompatible"*) section failed "$program" '' ;; esac
 		section drops $backend "$(printf '%s\n' "$rules" | grep -E '^\*|^:.* DROP |-j (DROP|REJECT)')"
 		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses" | grep -v KUBE-MARK-MASQ)"
 	done
-	nft list tables 2>/dev/null | grep -vE ' ip6? (filter|nat|mangle|raw|security)$' | while read -r _ family name; do
-		rules=$(nft -a list table "$family" "$name")
+	tables=$(nft list tables 2>/dev/null) || section failed nft ''
+	printf '%s\n' "$tables" | grep . | grep -vE ' ip6? (filter|nat|mangle|raw|security)$' | while read -r _ family name; do
+		rules=$(nft -a list table "$family" "$name") || { section failed nft '' && continue; }
 		section drops "nftables $family $name" "$(printf '%s\n' "$rules" | grep -E '^.chain | packets .* (drop|reject)')"
 		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses")"
 	done
-	section ipvs '' "$(cat /proc/net/ip_vs 2>/dev/null)"
+	if text=$(cat /proc/net/ip_vs 2>/dev/null); then section ipvs '' "$text"; fi
 }
 
-inside() { timeout "$seconds" nsenter -t "$pid" -n "$@"; }
+inside() { timeout $((seconds + delay)) nsenter -t "$pid" -n "$@"; }
 
 # Exit code 127 means that the node lacks a program.
 packet() {
 	case $kind in
-	ping) inside $ping -q -c 1 -W 1 -s "$argument" "$address" >/dev/null ;;
+	ping) inside $ping -q -c 1 -W $((1 + delay)) -s "$argument" "$address" >/dev/null ;;
 	connect) inside bash -c ': <"/dev/tcp/$0/$1"' "$address" "$argument" ;;
 	nodeport) inside bash -c 'for ((n = 0; n < $2; n++)); do : <"/dev/tcp/$0/$1" || exit; done' "$address" "$argument" "$times" ;;
 	knock)
@@ -64,7 +70,7 @@ packet() {
 		done | od -An -v -tu1 -w4' "$address" "$argument"
 		;;
 	source)
-		inside $ping -q -c 1 -W 1 "$address" >/dev/null || return
+		inside $ping -q -c 1 -W $((1 + delay)) "$address" >/dev/null || return
 		{ conntrack -L -p icmp || cat /proc/net/nf_conntrack; } 2>/dev/null | grep -F "src=$argument dst=$address type=8" | head -n 1
 		;;
 	esac
@@ -93,8 +99,10 @@ each() {
 		{
 			grep -qs "$pod" "/proc/$pid/cgroup" || exit
 			text=$($1 2>/dev/null)
+			code=$?
+			case $is_overloaded,$code in yes,124 | yes,143) code=slow ;; esac
 			# bash writes each line alone, and those of other jobs would come between. One small write stays whole.
-			section $? "$number" "$text" | dd obs=4096 2>/dev/null
+			section "$code" "$number" "$text" | dd obs=4096 2>/dev/null
 		} &
 		count=$((count + 1))
 		[ $((count % 32)) != 0 ] || wait
@@ -102,9 +110,26 @@ each() {
 	wait
 }
 
-send() { each packet; }
+hundredths() { read -r now _ </proc/uptime && echo "${now%.*}${now#*.}"; }
+
+# allow_for_load COUNT: a slow node needs time to start the programs of so many packets, which is no wait for the network. A
+# packet takes about four starts.
+allow_for_load() {
+	began=$(hundredths)
+	for _ in 1 2 3 4; do timeout 3 nsenter -t $$ -n bash -c : </dev/null 2>/dev/null; done
+	delay=$((($(hundredths) - began) * ($1 < 32 ? $1 : 32) / 100))
+	# The whole script has a time limit too.
+	[ "$delay" -le 10 ] || delay=10 is_overloaded=yes
+}
+
+send() {
+	lines=$(cat)
+	allow_for_load "$(printf '%s\n' "$lines" | grep -c .)"
+	printf '%s\n' "$lines" | each packet
+}
 burst() { each packets; }
 arrivals() { each counters; }
 
+delay=0 is_overloaded=''
 read -r function times seconds
 "$function"

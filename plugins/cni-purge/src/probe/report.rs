@@ -184,6 +184,9 @@ impl<'a> Network<'a> {
                 .push(Found::new(topic, on_nodes(id, nodes, &text).hint(hint)));
         }
         self.add_unsent(packets, &mut report);
+        if answers.contains(&Answer::Lost) {
+            report.unread.extend(self.unread_filters());
+        }
         report.unread.extend(
             unknown
                 .into_iter()
@@ -192,15 +195,55 @@ impl<'a> Network<'a> {
         report
     }
 
+    /// The rule that has dropped a packet can be among these.
+    fn unread_filters(&self) -> Vec<Unread> {
+        let mut nodes: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for node in self.nodes {
+            let programs: Vec<&str> = match &node.filters {
+                Some(filters) => filters.failed.iter().map(String::as_str).collect(),
+                None => vec!["the script"],
+            };
+            programs
+                .into_iter()
+                .for_each(|program| nodes.entry(program).or_default().push(&node.name));
+        }
+        let each = nodes.into_iter().map(|(program, names)| Unread {
+            level: Level::Info,
+            ..unread(
+                format!(
+                    "{}: the rules that drop packets; {program} does not show all",
+                    list(names, 5)
+                ),
+                "",
+            )
+        });
+        each.collect()
+    }
+
     /// What was not sent: to a server that a node does not resolve, and to a name server outside of the cluster.
     fn add_unsent(&self, packets: &[Packet<'a>], report: &mut Report) {
         if let Some(server) = &self.targets.outside {
             let nodes: Vec<String> = self
                 .nodes
                 .iter()
-                .filter(|node| server.address().or(node.outside).is_none())
+                .filter(|node| server.address().or(node.outside).is_none() && !node.is_outside_unread)
                 .map(|node| node.name.clone())
                 .collect();
+            let unknown = self
+                .nodes
+                .iter()
+                .filter(|node| server.address().is_none() && node.is_outside_unread);
+            let unknown: Vec<&str> = unknown.map(|node| node.name.as_str()).collect();
+            if !unknown.is_empty() {
+                report.unread.push(unread(
+                    format!(
+                        "{}: the address of {}; getent fails, or gives no response in time",
+                        list(&unknown, 5),
+                        server.host
+                    ),
+                    "check /etc/resolv.conf there, or give --probe-to an address",
+                ));
+            }
             if !nodes.is_empty() {
                 let finding = on_nodes(
                     Kind::Outside.check(),
@@ -211,7 +254,7 @@ impl<'a> Network<'a> {
                     Topic::LostOutside,
                     finding.hint("check the name, and /etc/resolv.conf there"),
                 ));
-            } else if !packets.iter().any(|packet| packet.kind == Kind::Outside) {
+            } else if unknown.is_empty() && !packets.iter().any(|packet| packet.kind == Kind::Outside) {
                 report.unread.push(unread(
                     format!("no pod has an address from which it can connect to {server}"),
                     "",
@@ -244,21 +287,32 @@ impl<'a> Network<'a> {
             Answer::Unknown(why) => return Err(why),
             _ => self.explain(packet, answer),
         };
-        let mut namespaces = [Some(packet.from), packet.to]
-            .into_iter()
-            .flatten()
-            .map(|end| end.1.pod.namespace.as_str())
-            .chain([""]);
-        let is_guarded = namespaces.any(|name| self.targets.guarded.contains(name));
-        match is_guarded
-            && found
-                .as_ref()
-                .is_none_or(|cause| cause.text.contains("cali:") || cause.text.contains("KUBE-POD-FW"))
-        {
+        match self.is_guarded(packet) && found.as_ref().is_none_or(is_rule_of_policy) {
             true => Err("it got lost, but a network policy may deny it"),
             false => Ok(found),
         }
     }
+
+    /// Whether a policy applies to one of its ends.
+    fn is_guarded(&self, packet: &Packet<'a>) -> bool {
+        let pods = [Some(packet.from), packet.to].into_iter().flatten();
+        let of_dns = matches!(packet.kind, Kind::Dns | Kind::OutsideName).then_some("kube-system");
+        let mut namespaces = pods.map(|end| end.1.pod.namespace.as_str()).chain(of_dns).chain([""]);
+        namespaces.any(|name| self.targets.guarded.contains(name))
+    }
+}
+
+/// Calico, kube-router and Weave Net enforce policies by rules that count what they drop.
+fn is_rule_of_policy(cause: &Cause<'_>) -> bool {
+    [
+        "cali:",
+        "nftables ip calico ",
+        "nftables ip6 calico ",
+        "KUBE-POD-FW",
+        "WEAVE-NPC",
+    ]
+    .iter()
+    .any(|mark| cause.text.contains(mark))
 }
 
 fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>, targets: &Targets) -> Cause<'a> {
