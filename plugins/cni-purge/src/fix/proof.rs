@@ -81,6 +81,8 @@ impl Fixer<'_> {
         {
             now = self.examine(access).await?;
         }
+        let (proven, unproven): (Vec<&mut Repaired>, Vec<&mut Repaired>) =
+            applied.into_iter().partition(|row| proves(&report, &row.nodes));
         if !self.starts_pods {
             let proof: &str = if report.packets.is_empty() {
                 "the checks, without traffic"
@@ -91,14 +93,57 @@ impl Fixer<'_> {
                 "verified only with {proof}: a new pod needs the Role kubectl-node-pods (docs/rbac)"
             ));
         }
-        if report.problems().next().is_none() && (!report.packets.is_empty() || !self.starts_pods) {
-            for row in applied {
-                row.state = "fixed";
-                self.changer.ui.data(&format!("{} fixed", row.id));
+        for row in proven {
+            row.state = "fixed";
+            self.changer.ui.data(&format!("{} fixed", row.id));
+        }
+        if report.problems().next().is_none() {
+            for row in unproven {
+                self.changer.ui.note(&format!(
+                    "{} stays applied: not each of its nodes has sent a packet",
+                    row.id
+                ));
             }
         }
         // `--probe` asks for each node.
         let covers_probe: bool = self.starts_pods || !self.doctor.cli.probe;
         Ok((covers_probe.then_some(report), now))
+    }
+}
+
+/// Whether nothing is lost, and each node of a repair has sent a packet that arrived.
+fn proves(report: &Report, nodes: &[String]) -> bool {
+    let has_sent = |node: &String| {
+        report
+            .packets
+            .iter()
+            .any(|sent| sent.from_node == *node && sent.works == Some(true))
+    };
+    report.problems().next().is_none() && nodes.iter().all(has_sent)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::probe::Kind;
+
+    #[test]
+    fn only_a_packet_from_its_node_proves_a_repair() {
+        let from = |senders: &[&str]| {
+            let packets = senders.iter().map(|node| Sent {
+                kind: Kind::PodToPod,
+                from_node: (*node).to_owned(),
+                from_pod: None,
+                to_node: None,
+                address: [10, 244, 0, 2].into(),
+                works: Some(true),
+            });
+            let report = Report {
+                packets: packets.collect(),
+                ..Report::default()
+            };
+            proves(&report, &["w1".to_owned()])
+        };
+        assert_eq!([from(&[]), from(&["w2"]), from(&["w1", "w2"])], [false, false, true]);
     }
 }
