@@ -400,7 +400,8 @@
   levels: CRIT
   meaning: >-
     kube-proxy is Ready, but has no connection to the API server, or its rules differ from the Services and their endpoints in
-    two readings. The check reads iptables, IPVS and nftables.
+    two readings. The check reads iptables, IPVS and nftables. What the tools of the node print only in part is unread. With
+    --probe or --fix, a Service that answers outranks the rules.
   fix: >-
     Solve the error in its log. Without one, restart its pod on the node, or run `doctor --fix`.
   sources: [https://kubernetes.io/docs/reference/networking/virtual-ips/]
@@ -419,8 +420,8 @@
   title: A firewall blocks the pod network
   levels: CRIT
   meaning: >-
-    Packets get lost or BGP has no session, and firewalld, ufw or a rule of iptables does not allow what the CNI needs. Without
-    such a symptom, the check is silent.
+    Packets get lost, BGP has no session or an agent is not Ready, and firewalld, ufw or a rule of iptables does not allow what
+    the CNI needs: its tunnel, BGP, or the port of Typha. Without such a symptom, the check is silent.
   fix: >-
     Run the commands in the hint. `doctor --fix` never changes a firewall.
   sources: [https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements]
