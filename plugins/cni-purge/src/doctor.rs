@@ -109,14 +109,16 @@ impl Doctor<'_> {
         let problems: Vec<Problem> = self.problems(access, survey);
         let differing = problems.iter().filter(|one| one.topic == Topic::ServiceRules);
         let nodes: BTreeSet<&str> = differing.map(|one| one.node.as_str()).collect();
-        if nodes.is_empty() {
+        let mut kinds: Vec<Kind> = vec![Kind::Service, Kind::Dns];
+        kinds.retain(|kind| !self.cli.skip.iter().any(|id| id == kind.check()));
+        if nodes.is_empty() || kinds.is_empty() {
             return Ok(Vec::new());
         }
         let probe = Probe {
             access,
             ui: self.ui,
             limit: self.cli.timeout,
-            kinds: &[Kind::Service, Kind::Dns],
+            kinds: &kinds,
             nodes: &Vec::from_iter(nodes),
             fresh: &[],
             // `--fix` alone creates nothing before its question.

@@ -165,7 +165,9 @@ fn of_iptables(scene: &Scene<'_>, node: &Node<'_>, backend: Backend) -> Option<C
 
 fn compare(scene: &Scene<'_>, node: &Node<'_>, rules: &Rules, nat: Option<&Table>) -> Comparison {
     let mut comparison = Comparison::default();
-    nat.into_iter().for_each(|nat| compare_jumps(nat, &mut comparison));
+    if let Some(nat) = nat {
+        compare_jumps(nat, &mut comparison);
+    }
     for service in scene.survey.services.iter().filter(|service| !service.is_local) {
         let mut differences: Vec<String> = Vec::new();
         for (front, port) in service.fronts() {
@@ -211,7 +213,8 @@ fn compare_jumps(nat: &Table, comparison: &mut Comparison) {
             "the chain {chain} ({}) lacks the rule of kube-proxy for {target}",
             nat.id
         );
-        return comparison.differences.push(text);
+        comparison.differences.push(text);
+        return;
     }
 }
 

@@ -4,6 +4,7 @@
 
 mod causes;
 mod facts;
+mod gaps;
 mod parse;
 mod paths;
 mod plan;

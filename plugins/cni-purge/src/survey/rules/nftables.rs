@@ -22,7 +22,8 @@ impl Rules {
             }
         }
         let Some(map) = map else {
-            return self.mark_unread(family);
+            self.mark_unread(family);
+            return;
         };
         let Some((_, elements)) = map.split_once("elements = {") else {
             return;
