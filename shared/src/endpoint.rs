@@ -24,7 +24,7 @@ use crate::{
 pub const MOVE_IT: &str = "first change that address to a load balancer or another control plane node";
 
 /// Prints the server of the kubelet, and the addresses of its name and of those in the input.
-const RESOLVE: Script = Script::on_node(
+const RESOLVE: Script = Script::clean_on_node(
     r#"server=$(sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf | tr -d "\"'" | head -n 1)
 section server '' "$server"
 name=${server#*//}
@@ -32,7 +32,8 @@ name=${server#*//}
     section name "$name" "$(timeout 5 getent ahosts -- "$name" | cut -d ' ' -f 1 | sort -u)"
 done
 read_holder"#,
-);
+)
+.reading();
 
 /// The name for users, the namespace and the name of a ConfigMap, its key, and the place of a URL.
 const SETTINGS: [[&str; 5]; 3] = [

@@ -254,6 +254,25 @@ fn nothing_is_left_on_the_host() {
     assert_eq!(traces(bed.host(1)), [""; 0]);
 }
 
+#[test]
+fn a_reading_is_limited_by_its_silence_and_tried_again() {
+    const STEADY: Script = Script::clean("for n in $(seq 60); do echo $n; sleep 0.1; done");
+    const STALLS_ONCE: Script = Script::clean("[ -e /tmp/tried ] || { : >/tmp/tried; sleep 605; }");
+    if !TestHosts::can_run() {
+        return;
+    }
+    let bed = TestHosts::start(1);
+    let host = connect(&parse(bed.flags()), bed.host(1));
+    wait(host.run(NOTHING, b"", LIMIT)).unwrap();
+    let run = |script: Script| wait(host.succeed(script, b"", Duration::from_secs(3)));
+    assert!(matches!(run(STEADY), Err(HostError::TimedOut(_))));
+    assert!(run(STEADY.reading()).unwrap().ends_with(b"\n60\n"));
+    run(STALLS_ONCE.reading()).unwrap();
+    // The machine is on, which a timeout would not show.
+    let stalled = run(Script::clean("sleep 606").reading());
+    assert!(matches!(stalled, Err(HostError::Script(_))), "{stalled:?}");
+}
+
 /// The command lines and environments of all processes of this machine, which include those of the host.
 fn visible() -> String {
     let processes = fs::read_dir("/proc").unwrap().map(|entry| entry.unwrap().path());

@@ -7,7 +7,7 @@ use super::error::HostError;
 use super::{Host, Script};
 
 /// The path is the first line of the input.
-const READ: Script = Script::new(
+const READ: Script = Script::clean(
     r#"IFS= read -r path
 exec cat -- "$path""#,
 );
@@ -15,7 +15,7 @@ exec cat -- "$path""#,
 /// The path is the first line of the input, and the content is the rest. A signal removes the new file as well. Shells
 /// then report the signal, and SIGPIPE would end them if the connection is closed. No signal ends `mktemp`, because the
 /// shell needs the name of the file.
-const WRITE: Script = Script::new(
+const WRITE: Script = Script::clean(
     r#"set -e
 umask 077
 IFS= read -r path

@@ -15,6 +15,7 @@ mod command;
 mod error;
 mod files;
 mod frame;
+mod limit;
 mod local;
 mod meaning;
 mod pending;
@@ -57,11 +58,13 @@ pub struct Script {
     /// See [`Host::pinned`].
     is_pinned: bool,
     keeps_login: bool,
+    /// See [`Script::reading`].
+    is_reading: bool,
 }
 
 impl Script {
-    /// A script in POSIX sh. It runs with `LC_ALL=C` and umask 022, and its data is on stdin. Of the variables of the login,
-    /// it gets only `PATH`, `HOME` and `SSH_CONNECTION`.
+    /// A script in POSIX sh. It runs with `LC_ALL=C`, and with the other variables and the umask of the login. Its data is
+    /// on stdin.
     ///
     /// All its processes end with the connection, except those that ignore SIGTERM or have a session of their own
     /// (`setsid`, `systemd-run`).
@@ -70,17 +73,32 @@ impl Script {
             body: text,
             has_functions: false,
             is_pinned: false,
-            keeps_login: false,
+            keeps_login: true,
+            is_reading: false,
         }
     }
 
     /// The same after [`prelude!`](crate::prelude) and the shell functions of [`crate::machine`].
     pub const fn on_node(text: &'static str) -> Self {
         Self {
-            body: text,
             has_functions: true,
-            is_pinned: false,
+            ..Self::new(text)
+        }
+    }
+
+    /// As [`Script::new`], with umask 022. Of the variables of the login, it gets only `PATH`, `HOME` and `SSH_CONNECTION`.
+    pub const fn clean(text: &'static str) -> Self {
+        Self {
             keeps_login: false,
+            ..Self::new(text)
+        }
+    }
+
+    /// As [`Script::on_node`], with the environment of [`Script::clean`].
+    pub const fn clean_on_node(text: &'static str) -> Self {
+        Self {
+            has_functions: true,
+            ..Self::clean(text)
         }
     }
 
@@ -89,6 +107,18 @@ impl Script {
     pub const fn in_login(self) -> Self {
         Self {
             keeps_login: true,
+            ..self
+        }
+    }
+
+    /// For a script that changes nothing. A busy node is slow, so the time limit applies to each pause in the output.
+    ///
+    /// If the script stalls or loses its connection, it runs once more with a longer limit. A second stall is a
+    /// [`HostError::Script`], so [`HostError::TimedOut`] means that the node has not started the script.
+    #[must_use]
+    pub const fn reading(self) -> Self {
+        Self {
+            is_reading: true,
             ..self
         }
     }

@@ -6,7 +6,8 @@ use super::{
     Evidence, Host, HostError, Output, Script,
     command::Purpose,
     frame::{Frame, START, TooLarge},
-    run::{LATER, MAX_STDERR, MAX_STDOUT, send},
+    limit::{Expired, Limit},
+    run::{MAX_STDERR, MAX_STDOUT, send},
 };
 use crate::{Error, pods::NodePods, ui::human_duration};
 
@@ -31,11 +32,11 @@ impl Host {
         ) else {
             return Err(failed("the API server has opened no stream".to_owned()));
         };
-        let frame = Frame::new();
-        let (before, after) = frame.around(script, data, limit.as_secs().saturating_add(LATER));
+        let (frame, time) = (Frame::new(), Limit::new(script, limit));
+        let (before, after) = frame.around(script, data, time.on_node());
         let (mut out, mut err) = (frame.received(MAX_STDOUT), frame.received(MAX_STDERR));
         let read = async {
-            tokio::try_join!(out.read(stdout), err.read(stderr))?;
+            tokio::try_join!(out.read(stdout, &time), err.read(stderr, &time))?;
             Ok(if out.code.is_none() {
                 status.await.and_then(|status| status.message)
             } else {
@@ -45,7 +46,9 @@ impl Host {
         let ended: Result<Option<String>, TooLarge> = tokio::select! {
             ended = read => ended,
             () = send(stdin, [b"", before.as_bytes(), data, after.as_bytes()]) => Ok(None),
-            () = tokio::time::sleep(limit) => Ok(Some(format!("no response in {}", human_duration(limit)))),
+            Expired::Silence(limit) | Expired::Total(limit) = time.expired() => {
+                Ok(Some(format!("no response in {}", human_duration(limit))))
+            }
         };
         process.abort();
         let why = ended.map_err(|TooLarge(limit)| self.place(Purpose::Script).too_large(limit))?;

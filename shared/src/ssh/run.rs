@@ -10,6 +10,7 @@ use tokio::time::{sleep, timeout};
 use super::command::Purpose;
 use super::error::HostError;
 use super::frame::{Frame, Received, TooLarge};
+use super::limit::{Expired, Limit};
 use super::meaning::Ended;
 use super::{Host, Script};
 use crate::random;
@@ -22,9 +23,8 @@ pub(super) const MAX_STDERR: usize = 1_000_000;
 /// stderr open in the process that shares the connection.
 const GRACE: Duration = Duration::from_millis(500);
 
-/// For how many seconds longer than this program a node waits for the end of a script. It ends the script only if the
-/// connection is dead, and sshd has not noticed.
-pub(super) const LATER: u64 = 5;
+/// The second try of a reading script gets so many times the limit.
+const SECOND_TRY: u32 = 4;
 
 /// For how long the user can type a password.
 const ASKING: Duration = Duration::from_secs(120);
@@ -62,6 +62,15 @@ impl Host {
         stdin: &[u8],
         limit: Duration,
     ) -> Result<Output, HostError> {
+        match self.run_once(script, stdin, limit).await {
+            Err(HostError::Script(_) | HostError::Lost(_)) if script.is_reading => {
+                Box::pin(self.run_once(script, stdin, limit.saturating_mul(SECOND_TRY))).await
+            }
+            result => result,
+        }
+    }
+
+    async fn run_once(&self, script: Script, stdin: &[u8], limit: Duration) -> Result<Output, HostError> {
         if let Some(pods) = &self.shared.pods {
             return self.run_in_pod(pods, script, stdin, limit).await;
         }
@@ -94,7 +103,7 @@ impl Host {
                     .await;
             }
             // Opens the connection that all later commands share.
-            self.attempt(Script::new(":"), b"", ASKING, Purpose::Ask).await?;
+            self.attempt(Script::clean(":"), b"", ASKING, Purpose::Ask).await?;
             return self.attempt(script, stdin, limit, Purpose::Script).await;
         }
         result
@@ -158,7 +167,7 @@ impl Host {
             if purpose == Purpose::Script
                 && result.as_ref().is_err_and(HostError::is_dropped_login)
                 && let Err(error) = self
-                    .attempt_once(Script::new(":"), b"", limit, Purpose::NewConnection)
+                    .attempt_once(Script::clean(":"), b"", limit, Purpose::NewConnection)
                     .await
             {
                 result = Err(error);
@@ -192,12 +201,16 @@ impl Host {
             .command(purpose, password.is_some())?
             .spawn()
             .map_err(|error| place.not_started(&error))?;
-        let frame = Frame::new();
-        let (before, after) = frame.around(script, stdin, limit.as_secs().saturating_add(LATER));
+        let (frame, time) = (Frame::new(), Limit::new(script, limit));
+        let (before, after) = frame.around(script, stdin, time.on_node());
         let (mut out, mut err) = (frame.received(MAX_STDOUT), frame.received(MAX_STDERR));
         let password = password.as_ref().map_or("", |line| line.expose_secret());
         let input = [password.as_bytes(), before.as_bytes(), stdin, after.as_bytes()];
-        let result = timeout(limit, exchange(&mut child, input, &mut out, &mut err)).await;
+        let result = tokio::select! {
+            biased;
+            ended = exchange(&mut child, input, &mut out, &mut err, &time) => Ok(ended),
+            expired = time.expired() => Err(expired),
+        };
         let ended = match (&result, out.code) {
             (Ok(Ok(())), None) => timeout(GRACE, child.wait()).await.ok().and_then(Result::ok),
             _ => None,
@@ -211,7 +224,8 @@ impl Host {
                 stderr: String::from_utf8_lossy(&err.text).into_owned(),
                 code,
             }),
-            (Err(_), None) => Err(place.timed_out(limit, out.began)),
+            (Err(expired), None) if script.is_reading && out.began => Err(place.stalled(expired)),
+            (Err(Expired::Silence(limit) | Expired::Total(limit)), None) => Err(place.timed_out(limit, out.began)),
             (Ok(Ok(())), None) => Err(place.explain(&Ended {
                 code: ended.and_then(|status| status.code()),
                 began: out.began,
@@ -227,12 +241,13 @@ async fn exchange(
     input: [&[u8]; 4],
     out: &mut Received,
     err: &mut Received,
+    time: &Limit,
 ) -> Result<(), TooLarge> {
     let (Some(stdin), Some(stdout), Some(stderr)) = (child.stdin.take(), child.stdout.take(), child.stderr.take())
     else {
         return Ok(());
     };
-    let read = async { tokio::try_join!(out.read(stdout), err.read(stderr)) };
+    let read = async { tokio::try_join!(out.read(stdout, time), err.read(stderr, time)) };
     tokio::select! {
         result = read => result.map(|_| ()),
         () = ended(child) => Ok(()),

@@ -22,7 +22,7 @@
 use memchr::memmem;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 
-use super::Script;
+use super::{Script, limit::Limit};
 
 /// What `sh` runs first. It is in single quotes, and the login shell can be csh or fish: so it has no single quote, `!`,
 /// backslash or line break. `r` reads exactly so many bytes, in large blocks; `head -c` of busybox would read more. `w`
@@ -134,13 +134,14 @@ pub(super) struct TooLarge(pub usize);
 
 impl Received {
     /// Reads until the script or the stream ends.
-    pub async fn read(&mut self, mut stream: impl AsyncRead + Unpin) -> Result<(), TooLarge> {
+    pub async fn read(&mut self, mut stream: impl AsyncRead + Unpin, limit: &Limit) -> Result<(), TooLarge> {
         let mut buffer = vec![0; 16 * 1024];
         while self.code.is_none() {
             match stream.read(&mut buffer).await {
                 Ok(0) | Err(_) => break,
                 Ok(length) => self.add(&buffer[..length]),
             }
+            limit.note_output();
             if self.text.len() > self.limit {
                 return Err(TooLarge(self.limit));
             }

@@ -42,10 +42,11 @@ fn a_stream_can_end_early() {
 
 #[tokio::test(flavor = "current_thread")]
 async fn output_has_a_limit() {
+    let time = Limit::new(Script::new(":"), std::time::Duration::MAX);
     let mut received = frame().received(100);
-    assert_eq!(received.read(&[b'x'; 101][..]).await, Err(TooLarge(100)));
+    assert_eq!(received.read(&[b'x'; 101][..], &time).await, Err(TooLarge(100)));
     let mut received = frame().received(100);
-    assert_eq!(received.read(&b"M begin\n\nM end 0\n"[..]).await, Ok(()));
+    assert_eq!(received.read(&b"M begin\n\nM end 0\n"[..], &time).await, Ok(()));
     assert_eq!((received.text.len(), received.code), (0, Some(0)));
 }
 
@@ -115,10 +116,17 @@ fn a_script_never_sees_the_end_of_incomplete_data() {
 
 #[cfg(unix)]
 #[test]
-fn a_script_gets_the_variables_of_the_login_only_if_it_asks() {
-    let script = Script::new("env | grep -c -e ^TIME_STYLE= -e ^ODD=");
-    assert_eq!(run(script, b"", false).text, b"0\n");
-    assert_eq!(run(script.in_login(), b"", false).text, b"2\n");
+fn only_a_clean_script_loses_the_variables_of_the_login() {
+    const COUNT: &str = "env | grep -c -e ^TIME_STYLE= -e ^ODD=";
+    for (script, wanted) in [
+        (Script::new(COUNT), b"2\n"),
+        (Script::on_node(COUNT), b"2\n"),
+        (Script::clean(COUNT), b"0\n"),
+        (Script::clean_on_node(COUNT), b"0\n"),
+        (Script::clean(COUNT).in_login(), b"2\n"),
+    ] {
+        assert_eq!(run(script, b"", false).text, wanted, "{script:?}");
+    }
 }
 
 /// The network has failed: nothing more arrives, but stdin stays open.

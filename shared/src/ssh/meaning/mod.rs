@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use super::error::{Evidence, HostError};
 use super::frame::NO_SUDO;
+use super::limit::Expired;
 use crate::ui::{self, human_bytes, quoted};
 
 /// The exit code of `ssh` if it failed itself.
@@ -214,6 +215,19 @@ impl Place {
         };
         let next = format!("check with '{}' whether the node responds", self.by_hand);
         HostError::TimedOut(self.evidence(&said, next))
+    }
+
+    /// A reading script has begun, so the machine is on.
+    pub fn stalled(&self, expired: Expired) -> HostError {
+        let said: String = match expired {
+            Expired::Silence(limit) => format!("it printed nothing for {limit:?}"),
+            Expired::Total(limit) => format!("it did not end within {limit:?}"),
+        };
+        let next: String = format!(
+            "the node is busy, or a disk hangs; for its load, run '{} uptime'",
+            self.by_hand
+        );
+        HostError::Script(self.evidence(&said, next))
     }
 
     /// The output is larger than `limit` bytes.
