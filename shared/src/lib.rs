@@ -16,6 +16,7 @@ pub mod finding;
 pub mod health;
 pub mod images;
 pub mod input;
+pub mod installer;
 pub mod lock;
 pub mod machine;
 pub mod maintenance;

@@ -86,6 +86,9 @@ read_machine() {
 		/var/lib/k0s/kubelet.conf /var/snap/microk8s/current/credentials/kubelet.config; do
 		if [ -e "$path" ]; then section joined "$path" ''; fi
 	done
+	for path in $installer_marks; do
+		if [ -e "$path" ]; then section mark "$path" ''; fi
+	done
 	find_socket "$@"
 	section socket "$guessed" "$socket"
 } 2>/dev/null </dev/null

@@ -1,6 +1,6 @@
 //! What all plugins need to know about the machine of a node: its identity, kubelet, container runtime and tools.
 //!
-//! A script of [`Script::on_node`](crate::ssh::Script::on_node) calls `read_machine`, and prints its own sections after that.
+//! A script of [`Script::clean_on_node`](crate::ssh::Script::clean_on_node) calls `read_machine`, and prints its own sections after that.
 
 mod cri;
 #[cfg(all(test, target_os = "linux"))]
@@ -12,7 +12,7 @@ use std::{collections::BTreeSet, sync::LazyLock};
 
 pub(crate) use self::units::property;
 pub use self::{cri::cri_answer, units::Unit};
-use crate::ssh::Section;
+use crate::{installer::Installer, ssh::Section};
 
 /// The socket of a kubelet that uses Docker itself. kubeadm needs exactly this text.
 pub const DOCKERSHIM: &str = "/var/run/dockershim.sock";
@@ -44,6 +44,10 @@ pub(crate) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| {
         include_str!("runtime.sh"),
         include_str!("../images/images.sh"),
         &cri::function(),
+        &format!(
+            "\ninstaller_marks='{}'\n",
+            Vec::from_iter(Installer::all_marks()).join(" ")
+        ),
     ]
     .concat()
 });
@@ -75,6 +79,8 @@ pub struct Machine {
     pub socket: String,
     /// Whether the kubelet has no settings, so that `socket` is only the first that exists.
     pub is_socket_guessed: bool,
+    /// The paths that show its installer.
+    marks: BTreeSet<String>,
 }
 
 impl Machine {
@@ -92,12 +98,18 @@ impl Machine {
                 "clock" => machine.clock = text().parse().ok(),
                 "units" => machine.units = units::parse(&text()),
                 "tool" => drop(machine.tools.insert(section.name.clone())),
+                "mark" => drop(machine.marks.insert(section.name.clone())),
                 "joined" => machine.kubeconfig = Some(section.name.clone()),
                 "socket" => (machine.socket, machine.is_socket_guessed) = (text(), section.name == "guessed"),
                 _ => {}
             }
         }
         machine
+    }
+
+    /// The tool that runs kubeadm there, else kubeadm itself.
+    pub fn installer(&self) -> &'static Installer {
+        Installer::of(|path| self.marks.contains(path))
     }
 
     /// The installer of its kubelet, unless that is kubeadm or unknown: `k3s`.

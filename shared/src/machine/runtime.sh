@@ -33,10 +33,12 @@ kubelet_socket() {
 	done
 	# Only releases with dockershim know the second flag.
 	case $(kubelet_flag container-runtime),$(kubelet_flag network-plugin) in docker,* | ,?*) echo $dockershim && return ;; esac
-	path=$(kubelet_flag container-runtime-endpoint "$(sed -n "s|^containerRuntimeEndpoint:[^/]*/*\(/[^\"' ]*\).*|\1|p" \
-		"$(kubelet_flag config /dev/null)" /var/lib/kubelet/*.yaml /etc/kubernetes/kubelet*.yaml)")
+	# Other files count only if that of the kubelet is lost: it ignores them.
+	set -- "$(kubelet_flag config /var/lib/kubelet/config.yaml)"
+	[ -s "$1" ] || set -- "$1" /var/lib/kubelet/*.yaml /etc/kubernetes/kubelet*.yaml
+	path=$(kubelet_flag container-runtime-endpoint "$(sed -n "s|^[ \"']*containerRuntimeEndpoint[\"' ]*:[^/]*/*\(/[^\"' ]*\).*|\1|p" "$@")")
 	[ -z "$path" ] || { echo "${path%%"$newline"*}" && return; }
-	[ -e /var/lib/kubelet/config.yaml ] || return
+	[ -e "$1" ] || return
 	if contains_dockershim; then echo $dockershim; else echo /run/containerd/containerd.sock; fi
 }
 

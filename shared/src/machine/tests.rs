@@ -89,6 +89,36 @@ fn the_runtime_is_that_of_the_kubelet() {
             "",
         ),
         ("v1.26.0", vec![(K3S, ""), crictl], K3S),
+        // Kubespray writes a space before the colon, and its kubelet ignores the file of kubeadm.
+        (
+            "v1.34.0",
+            vec![
+                (
+                    "etc/kubernetes/kubelet.env",
+                    "KUBELET_ARGS=\"--config=/etc/kubernetes/kubelet-config.yaml \\\n\"",
+                ),
+                (
+                    "etc/kubernetes/kubelet-config.yaml",
+                    "containerRuntimeEndpoint : unix:///run/cri-dockerd.sock",
+                ),
+                (
+                    CONFIG,
+                    "containerRuntimeEndpoint: unix:///run/containerd/containerd.sock",
+                ),
+            ],
+            CRI_DOCKERD,
+        ),
+        (
+            "v1.34.0",
+            vec![
+                (FLAGS, "--config=/etc/kubelet.json"),
+                (
+                    "etc/kubelet.json",
+                    "{\n  \"containerRuntimeEndpoint\": \"unix:///run/cri-dockerd.sock\",\n}",
+                ),
+            ],
+            CRI_DOCKERD,
+        ),
     ] {
         assert_eq!(socket(kubelet, &files, "/run/docker.sock"), wanted, "{files:?}");
     }
