@@ -18,6 +18,8 @@ pub(super) struct Case<'a> {
     /// Whose settings are examined. At first, that of the symptom.
     pub part: Part,
     pub settings: Vec<Setting>,
+    /// See [`super::View::keep_images`].
+    pub keep_images: &'a [String],
     errors: OnceCell<Vec<String>>,
     differences: OnceCell<Vec<Difference>>,
 }
@@ -30,9 +32,14 @@ impl<'a> Case<'a> {
             symptom,
             part: symptom.part,
             settings: own.settings(symptom.part),
+            keep_images: &[],
             errors: OnceCell::new(),
             differences: OnceCell::new(),
         }
+    }
+
+    pub fn keeping(self, keep_images: &'a [String]) -> Self {
+        Self { keep_images, ..self }
     }
 
     /// The same symptom, with the settings of another part.

@@ -4,10 +4,10 @@ use serde_json::Value;
 
 use super::{
     Depth, Link, Reading, View,
-    causes::disk::failed_disk,
+    causes::{cgroups, disk::failed_disk},
     logs,
     objects::{condition, has_stale_lease, node_object, pending_since},
-    parts::{API_SERVER, CONTROLLERS, ETCD, KUBELET, Part},
+    parts::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, Part},
     system::Failure,
 };
 
@@ -34,6 +34,8 @@ pub(super) enum State {
     DiskPressure,
     /// The kubelet gives its pods the bridge of Docker.
     IgnoresCni,
+    /// The kubelet and its runtime manage the cgroups of pods in different ways.
+    OtherCgroups,
     /// Another condition of the Node, a slow API server, or a pod that does not start.
     Unfit,
 }
@@ -94,6 +96,7 @@ pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
         .or(kubelet_unit)
         .or_else(|| health(own, Link::Kubelet, KUBELET))
         .or_else(|| pod(Link::Etcd, ETCD))
+        .or_else(|| unit(own, own.etcd_unit()?))
         .or_else(|| pod(Link::ApiServer, API_SERVER))
         .or_else(|| access(own, Link::Access, KUBELET))
         .or_else(|| {
@@ -105,13 +108,18 @@ pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
         .or_else(|| node(own, view))
         .or_else(|| failed_disk(own).map(|_| Symptom::new(Link::Host, KUBELET, State::Unfit, "cannot start pods")))
         .or_else(|| ignored_cni(own))
+        .or_else(|| other_cgroups(own))
         .or_else(|| new_pod(*runtimes.last()?, &pod_failure(own, view)?))
         .or_else(|| from_outside(own, view.unreached.as_ref()?))
 }
 
 pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
     let unit = own.unit(part.name())?;
-    let link: Link = if part == KUBELET { Link::Kubelet } else { Link::Runtime };
+    let link: Link = match part {
+        KUBELET => Link::Kubelet,
+        ETCD_UNIT => Link::Etcd,
+        _ => Link::Runtime,
+    };
     let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.now() - at < BRIEFLY);
     let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
         ("inactive", _) => (State::Stopped, "is stopped"),
@@ -219,6 +227,13 @@ fn ignored_cni(own: &Reading) -> Option<Symptom> {
     let predicate: &str = "runs without --network-plugin=cni, and so puts new pods on the bridge of Docker";
     (arguments.contains("--kubeconfig") && !arguments.contains("--network-plugin"))
         .then(|| Symptom::new(Link::PodNetwork, KUBELET, State::IgnoresCni, predicate))
+}
+
+/// Such a node is Ready and starts pods, which end after some minutes.
+fn other_cgroups(own: &Reading) -> Option<Symptom> {
+    let predicate: &str = "cannot keep pods running";
+    cgroups::drivers_differ(own)
+        .then(|| Symptom::new(Link::Runtime, cgroups::CONTAINERD, State::OtherCgroups, predicate))
 }
 
 /// A test pod is the better evidence, because the pod of a tenant can fail for its own reasons.

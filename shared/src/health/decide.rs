@@ -8,11 +8,12 @@ use super::{
     causes::{self, Cause},
     chain::{self, State, Symptom},
     leads::{self, Difference},
-    logs,
+    logs, notes,
     objects::{condition, node_object},
     parts::{API_SERVER, ETCD, KUBELET, Part},
     steps::{align, on_node, plugin},
 };
+use crate::installer::KUBEADM;
 
 /// In seconds: for so long after a start or a change, a failure can end by itself.
 const SETTLING: i64 = 45;
@@ -44,6 +45,8 @@ pub struct View {
     pub pod_failure: Option<String>,
     /// The server in the kubeconfig of the user, if it does not answer.
     pub unreached: Option<String>,
+    /// The patterns of `--keep-image`: no repair removes such an image.
+    pub keep_images: Vec<String>,
 }
 
 /// The state of a node.
@@ -58,21 +61,29 @@ pub struct Diagnosis {
     pub disabled: Vec<String>,
     /// What swap means for the next start of the kubelet.
     pub swap: Swap,
-    /// Whether it has the manifest of etcd.
+    /// Whether it has the manifest of etcd, or a service of etcd that its API server uses.
     pub has_etcd: bool,
     /// Whether a process of etcd runs.
     pub runs_etcd: bool,
     /// Why the absence of a fault proves nothing.
     pub unread: Option<&'static str>,
+    /// What is no fault: parts that are unread, and a kubelet without its serving certificate. They are not escaped.
+    pub notes: Vec<String>,
+    /// By how much time limits have to grow for this node, because it answers slowly. At most 1 for an idle one.
+    pub pace: u32,
 }
 
 impl Diagnosis {
     /// `others` are for comparisons.
     pub fn of(own: &Reading, others: &[Reading], view: &View) -> Self {
-        let is_kubeadm: bool = own.has("/etc/kubernetes/pki");
+        let is_kubeadm: bool = own.has(KUBEADM.certificates);
         if !own.unit("kubelet").is_some_and(|unit| unit.exists() || is_kubeadm) {
+            let why: &str = match own.has_missed("unit") {
+                true => "systemctl is missing there, or has failed",
+                false => "systemd has no unit kubelet there, and other installers are not examined",
+            };
             return Self {
-                unread: Some("systemd has no unit kubelet there, and other installers are not examined"),
+                unread: Some(why),
                 ..Self::default()
             };
         }
@@ -85,8 +96,15 @@ impl Diagnosis {
                 .collect()
         };
         let fault: Option<Fault> = chain::first(own, view)
-            .map(|symptom| explain(&Case::new(own, others, &symptom), view))
+            .map(|symptom| explain(&Case::new(own, others, &symptom).keeping(&view.keep_images), view))
             .filter(is_on_node);
+        let etcd: Option<Part> = own.etcd_unit();
+        let disabled_etcd = etcd
+            .filter(|part| is_disabled(own, *part))
+            .map(|part| part.name().to_owned());
+        let serving: Option<String> = (view.depth == Depth::Whole)
+            .then(|| notes::serving_certificate(own))
+            .flatten();
         Self {
             unread: if fault.is_none() && view.depth == Depth::Whole {
                 unread(own, view)
@@ -97,10 +115,15 @@ impl Diagnosis {
             stopped: names(&|part| {
                 chain::unit(own, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
             }),
-            disabled: names(&|part| is_disabled(own, part)),
+            disabled: names(&|part| is_disabled(own, part))
+                .into_iter()
+                .chain(disabled_etcd)
+                .collect(),
             swap: own.swap(),
-            has_etcd: own.has(&ETCD.manifest()),
+            pace: own.pace,
+            has_etcd: own.has(&ETCD.manifest()) || etcd.is_some(),
             runs_etcd: own.process(ETCD).is_some(),
+            notes: serving.into_iter().chain(notes::unread_parts(own)).collect(),
         }
     }
 }
@@ -114,8 +137,11 @@ fn unread(own: &Reading, view: &View) -> Option<&'static str> {
     let lacks = |tool: &str| own.ask("program", tool) == Some("");
     // A new pod proves all links of a worker.
     let has_other_proof: bool = view.tests_pod && own.static_pods().is_empty();
-    if !has_other_proof && (lacks("curl") || lacks("kubectl")) {
-        return Some("it lacks curl or kubectl, which test its probes and its login");
+    if !has_other_proof && lacks("curl") {
+        return Some("it lacks curl, which tests its probes");
+    }
+    if !has_other_proof && own.has_missed("api") {
+        return Some("it lacks kubectl, and curl cannot test its login");
     }
     node_object(own, view)
         .is_none()

@@ -1,6 +1,9 @@
 //! Asks nodes the open questions of a diagnosis.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{
+    collections::BTreeSet,
+    time::{Duration, Instant},
+};
 
 use futures::{StreamExt as _, TryStreamExt as _, future::join_all, stream};
 use jiff::Timestamp;
@@ -8,12 +11,14 @@ use jiff::Timestamp;
 use super::{Diagnosis, Reading, View, parts::RUNTIMES, reading::Question};
 use crate::ssh::{Evidence, Host, HostError, Script};
 
-pub(super) const READ: Script = Script::on_node(include_str!("read.sh"));
+pub(super) const READ: Script = Script::clean_on_node(include_str!("read.sh")).reading();
 const LIMIT: Duration = Duration::from_secs(20);
 /// Another node is only for a comparison.
 const OTHER_LIMIT: Duration = Duration::from_secs(6);
 /// Each round follows one more reference: a unit names a file, which names a kubeconfig, which names a server.
 const ROUNDS: usize = 60;
+/// The largest factor of the time limits on a slow node.
+const SLOWEST: u32 = 10;
 /// sshd allows ten sessions in one connection.
 const AT_ONCE: usize = 5;
 /// The questions that can wait for a time limit. Each gets its own call.
@@ -91,22 +96,27 @@ async fn ask(
     let count: usize = open.len();
     let (slow, quick): (Vec<Question>, Vec<Question>) = open.into_iter().partition(is_slow);
     let calls = slow.chunks(1).chain((!quick.is_empty()).then_some(quick.as_slice()));
-    let calls = Vec::from_iter(calls.map(|questions| call(host, questions, limit)));
+    let calls = Vec::from_iter(calls.map(|questions| call(host, questions, reading.pace, limit)));
+    let began = Instant::now();
     let outputs: Vec<Vec<u8>> = stream::iter(calls).buffer_unordered(AT_ONCE).try_collect().await?;
     outputs.iter().for_each(|output| reading.add(output));
     if is_first {
         reading.skew = reading.now() - Timestamp::now().as_second();
+        reading.pace = pace(began.elapsed());
     }
     Ok(count)
 }
 
-async fn call(host: &Host, questions: &[Question], limit: Duration) -> Result<Vec<u8>, HostError> {
-    let lines: Vec<String> = questions
-        .iter()
-        .map(|(name, argument)| format!("{name} {argument}"))
-        .collect();
+/// An idle node answers the first questions within a second. On a busy one, a usual limit would look like a hang.
+fn pace(first_round: Duration) -> u32 {
+    u32::try_from(first_round.as_secs() + 1).map_or(SLOWEST, |pace| pace.min(SLOWEST))
+}
+
+async fn call(host: &Host, questions: &[Question], pace: u32, limit: Duration) -> Result<Vec<u8>, HostError> {
+    let asked = questions.iter().map(|(name, argument)| format!("{name} {argument}"));
+    let lines: Vec<String> = [pace.to_string()].into_iter().chain(asked).collect();
     let words: Vec<&str> = lines.iter().map(String::as_str).collect();
-    host.call(READ, &words, b"", limit).await
+    host.call(READ, &words, b"", limit * pace).await
 }
 
 /// These save rounds, and show the state of one moment.
@@ -114,12 +124,7 @@ fn usual() -> impl Iterator<Item = Question> {
     let plain = ["clock", "socket", "processes", "addresses", "listeners"].map(|name| (name, ""));
     plain
         .into_iter()
-        .chain([
-            ("kernel", "uptime"),
-            ("unit", "kubelet"),
-            ("program", "curl"),
-            ("program", "kubectl"),
-        ])
+        .chain([("kernel", "uptime"), ("unit", "kubelet"), ("program", "curl")])
         .chain(RUNTIMES.map(|unit| ("unit", unit)))
         .map(|(name, argument)| (name, argument.to_owned()))
 }

@@ -5,9 +5,9 @@ use std::{cmp::Reverse, time::Duration};
 use super::{
     Link, Reading,
     case::Case,
-    objects::object,
     parts::{CA, CONFIG, CONTROLLERS, ETCD, KUBELET, Part},
     settings::{HIDDEN, Setting, is_slip, parse},
+    stored::{Stored, needed_resolver},
 };
 use crate::ui::human_duration;
 
@@ -58,17 +58,6 @@ impl Difference {
     }
 }
 
-/// The name and the content of the ConfigMap from which kubeadm writes the configuration of a kubelet.
-pub(super) fn stored_configuration(own: &Reading) -> Option<(String, String)> {
-    let minor: &str = own.ask("version", "kubelet")?.split('.').nth(1)?;
-    ["kubelet-config".to_owned(), format!("kubelet-config-1.{minor}")]
-        .into_iter()
-        .find_map(|name| {
-            let map = object(own, &format!("/api/v1/namespaces/kube-system/configmaps/{name}"))?;
-            Some((name, map["data"]["kubelet"].as_str()?.to_owned()))
-        })
-}
-
 /// Where a file is compared with, and the content there as this node would have it.
 fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
     let own: &Reading = case.own;
@@ -84,7 +73,7 @@ fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
         return Some((format!("node {}", peer.node), lines.join("\n")));
     }
     if file == CONFIG {
-        return stored_configuration(own).map(|(name, text)| (format!("the ConfigMap {name}"), text));
+        return Stored::read(own).map(|stored| (format!("the ConfigMap {}", stored.name), stored.on_node()));
     }
     (file == case.part.manifest()).then_some(())?;
     let text: &str = own.ask("default", &format!("{} {}", case.part.name(), own.main_address()))?;
@@ -140,6 +129,7 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
         };
         found.retain(|one| match &one.own {
             own if is_kubeconfig => one.is_slip() || own.as_ref().is_some_and(|own| own.key == "server"),
+            _ if fits_resolver(case.own, one) => false,
             Some(own) if source == DEFAULTS => !is_choice(own) && (own.key != "image" || one.is_slip()),
             // kubeadm fills it in on each node.
             Some(own) if own.key == "containerRuntimeEndpoint" => case.peer().is_some(),
@@ -155,6 +145,16 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     };
     all.sort_by_cached_key(|one| Reverse((changed(&one.file).unwrap_or(i64::MAX), one.is_slip(), one.own.is_some())));
     all
+}
+
+/// Whether only `resolvConf` differs, and the node has the one that it needs. Nodes can have different resolvers.
+fn fits_resolver(own: &Reading, difference: &Difference) -> bool {
+    let is_resolver: bool = difference
+        .own
+        .iter()
+        .chain(&difference.usual)
+        .all(|setting| setting.key == "resolvConf");
+    is_resolver && difference.own.as_ref().map(|setting| setting.value.as_str()) == needed_resolver(own)
 }
 
 /// The settings in which a file differs from a reference. `source` names that.

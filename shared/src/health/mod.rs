@@ -13,12 +13,14 @@ mod gather;
 mod leads;
 mod logs;
 pub mod methods;
+mod notes;
 mod objects;
 mod parts;
 mod reading;
 mod repair;
 mod settings;
 mod steps;
+mod stored;
 mod system;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]

@@ -14,8 +14,9 @@ const HEARTBEAT: i64 = 25;
 /// The argument of a question for the API server. Nothing if that does not answer.
 fn request(own: &Reading, path: &str) -> Option<String> {
     let kubeconfig: String = own.kubeconfig(KUBELET).unwrap_or_else(|| KUBECONFIG.to_owned());
-    if let Some(server) = own.server(KUBELET) {
-        own.request(&format!("{}/livez", server.value))?.ok()?;
+    if let Some(url) = own.server(KUBELET).map(|server| format!("{}/livez", server.value)) {
+        own.ask("url", &url)?;
+        own.request(&url).transpose().ok()?;
     }
     Some(format!("{path} {kubeconfig}"))
 }

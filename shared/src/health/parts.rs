@@ -7,19 +7,23 @@ use serde_json::Value;
 use super::{
     Reading,
     settings::{Setting, last, parse},
-    system::{Process, url},
+    system::{Process, authority, url},
 };
-use crate::machine::runtime_of;
+pub(super) use crate::installer::MANIFESTS;
+use crate::{
+    installer::{ETCD_SERVICE, Installer, KUBEADM, certificates_folder},
+    machine::runtime_of,
+};
 
-pub(super) const CONFIG: &str = "/var/lib/kubelet/config.yaml";
-pub(super) const FLAGS: &str = "/var/lib/kubelet/kubeadm-flags.env";
+pub(super) const CONFIG: &str = KUBEADM.kubelet_config;
+pub(super) const FLAGS: &str = KUBEADM.kubelet_flags;
 pub(super) const KUBECONFIG: &str = "/etc/kubernetes/kubelet.conf";
-pub(super) const MANIFESTS: &str = "/etc/kubernetes/manifests";
 pub(super) const CA: &str = "/etc/kubernetes/pki/ca.crt";
 pub(super) const RUNTIMES: [&str; 4] = ["crio", "containerd", "docker", "cri-docker"];
 
 pub(super) const KUBELET: Part = Part::Unit("kubelet");
 pub(super) const ETCD: Part = Part::Pod("etcd");
+pub(super) const ETCD_UNIT: Part = Part::Unit(ETCD_SERVICE.unit);
 pub(super) const API_SERVER: Part = Part::Pod("kube-apiserver");
 pub(super) const CONTROLLERS: [Part; 2] = [Part::Pod("kube-controller-manager"), Part::Pod("kube-scheduler")];
 
@@ -107,6 +111,50 @@ impl Reading {
             .chain([API_SERVER])
             .chain(CONTROLLERS)
             .collect()
+    }
+
+    /// The service of etcd, if the API server of this node uses one here.
+    pub(super) fn etcd_unit(&self) -> Option<Part> {
+        let pods: Vec<Part> = self.static_pods();
+        if pods.is_empty() || pods.contains(&ETCD) {
+            return None;
+        }
+        let servers: String = self.setting(API_SERVER, "--etcd-servers")?.value;
+        let is_used: bool = servers
+            .split(',')
+            .filter_map(authority)
+            .any(|(host, _)| self.is_own(&host));
+        (is_used && self.unit(ETCD_UNIT.name())?.exists()).then_some(ETCD_UNIT)
+    }
+
+    pub(super) fn installer(&self) -> &'static Installer {
+        Installer::of(|path| self.has(path))
+    }
+
+    /// The file that the kubelet is told to read, else the default of its installer.
+    pub(super) fn kubelet_config(&self) -> String {
+        self.configuration(KUBELET)
+            .unwrap_or_else(|| self.installer().kubelet_config.to_owned())
+    }
+
+    /// The path that a certificate or key has in the default folder of kubeadm. Any other path stays as it is.
+    pub(super) fn as_of_kubeadm(&self, path: &str) -> String {
+        let moved = || {
+            let flag = |name: &str| Some(self.setting(API_SERVER, &format!("--{name}"))?.value);
+            let folder: String = certificates_folder(flag).unwrap_or_else(|| KUBEADM.certificates.to_owned());
+            let (real, folder) = (self.ask("real", path), self.ask("real", &folder));
+            let name: &str = real?.strip_prefix(folder?)?.strip_prefix('/')?;
+            Some(format!("{}/{name}", KUBEADM.certificates))
+        };
+        moved().unwrap_or_else(|| path.to_owned())
+    }
+
+    pub(super) fn is_same_file(&self, one: &str, other: &str) -> bool {
+        one == other
+            || self
+                .ask("real", one)
+                .zip(self.ask("real", other))
+                .is_some_and(|(one, other)| one == other)
     }
 
     pub(super) fn settings_in(&self, files: &[String]) -> Vec<Setting> {
@@ -262,6 +310,12 @@ impl Reading {
         each.collect()
     }
 
+    fn runs_with_its_files(&self, part: Part) -> bool {
+        let is_older = |file: &String, age: i64| self.changed(file).is_none_or(|time| time < self.now() - age);
+        self.process(part)
+            .is_some_and(|process| self.files(part).iter().all(|file| is_older(file, process.age)))
+    }
+
     fn kubelet_probes(&self) -> Vec<String> {
         let value = |flag: &str, key: &str, default: &str| {
             self.kubelet_setting(flag, key)
@@ -269,6 +323,12 @@ impl Reading {
         };
         let local = ("http", value("--healthz-port", "healthzPort", "10248"));
         let public = ("https", value("--port", "port", "10250"));
+        if self.ask("listeners", "").is_none() {
+            // Without its open ports, the settings count if the process is newer than they are.
+            let is_known: bool = local.1 != "0" && self.runs_with_its_files(KUBELET);
+            let host: String = value("--healthz-bind-address", "healthzBindAddress", "127.0.0.1");
+            return Vec::from_iter(is_known.then(|| url("http", &host, &local.1, "/healthz")));
+        }
         // The file can be newer than the process, so only its open ports count.
         let each = [local, public].into_iter().filter_map(|(scheme, port)| {
             let open = self

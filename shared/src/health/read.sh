@@ -1,4 +1,5 @@
 # Answers questions about a node. Each is a word and an argument, and its answer is a section with the same two.
+# A function succeeds if its output is the answer, also an empty one. Otherwise the section `failed` has its exit code.
 # It decides nothing, changes no file of the node, and prints no key.
 export TZ=UTC
 
@@ -11,18 +12,31 @@ hide() {
 		s#(://|proxy=)[^/@ ]*:[^/@ ]*@#\1HIDDEN@#Ig'
 }
 
-# The last line is the exit code.
-with_code() { "$@" 2>&1; printf '\n%s' $?; }
+# The last line is the exit code. It fails only if the program cannot run.
+with_code() {
+	"$@" 2>&1
+	set -- $?
+	printf '\n%s' "$1"
+	[ "$1" != 126 ] && [ "$1" != 127 ]
+}
+
+# Limits grow on a slow node.
+within() { # seconds, and a command
+	seconds=$(($1 * pace))
+	shift
+	timeout $seconds "$@"
+}
 
 ask_clock() { date +%s; }
-ask_kernel() { cat "/proc/$1"; }
+ask_kernel() { [ ! -e "/proc/$1" ] || cat "/proc/$1"; }
 ask_addresses() { ip -o addr; }
 ask_listeners() { ss -ltnp; }
 ask_route() { with_code ip route get "$1"; }
 ask_routes() { ip route show match "$1"; }
 ask_socket() { read_kubelet && kubelet_socket || { find_socket && echo "$socket"; }; }
-ask_program() { command -v "$1"; }
-ask_version() { timeout 3 "$1" --version; }
+ask_program() { command -v "$1" || :; }
+ask_version() { within 3 "$1" --version; }
+ask_real() { readlink -m -- "$1"; }
 
 ask_unit() {
 	systemctl show -p LoadState -p ActiveState -p SubState -p UnitFileState -p WantedBy -p RequiredBy -p BoundBy -p Result \
@@ -32,33 +46,49 @@ ask_unit() {
 # Pods can run programs with the same names, but in other networks. The kernel keeps 15 characters of a name.
 ask_processes() {
 	grep -slxE 'etcd|kube-apiserver|kube-controller|kube-scheduler' /proc/[0-9]*/comm | while read -r comm; do
-		! [ "${comm%comm}ns/net" -ef /proc/self/ns/net ] || cat "${comm%comm}stat"
+		! [ "${comm%comm}ns/net" -ef /proc/self/ns/net ] || cat "${comm%comm}stat" || :
 	done
 }
 
 ask_arguments() { tr '\0' '\n' <"/proc/$1/cmdline" | hide; }
-ask_path() { stat -Lc '%Z %s %a %F' -- "$1"; }
-ask_file() { ask_path "$1" && [ -f "$1" ] && head -c 65536 -- "$1" | hide; }
-ask_folder() { ls -- "$1/" | head -n 3000; }
-ask_certificates() { [ -f "$1" ] && head -c 65536 -- "$1" | sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'; }
 
-ask_disk() {
-	mount=$(stat -Lc %m -- "$1") && echo "$(stat -fc '%S %b %a %c %d' -- "$1") $([ -w "$1" ] && echo rw || echo ro) $mount"
+# Another error, such as one of the disk, does not show that the path is missing.
+ask_path() {
+	said=$(stat -Lc '%Z %s %a %F' -- "$1" 2>&1) && echo "$said" && return
+	case $said in *'No such file or directory' | *'Not a directory' | *'symbolic links') ;; *) return 1 ;; esac
 }
 
-ask_largest() { timeout 2 stdbuf -oL find "$1" -xdev -name "*$newline*" -prune -o -type f -size +8M -printf '%k %p\n' | sort -rn | head -n 2; }
+ask_file() {
+	ask_path "$1" || return
+	[ ! -f "$1" ] || { text=$(head -c 65536 -- "$1") && printf '%s\n' "$text" | hide; }
+}
+
+ask_folder() { [ ! -d "$1" ] || { names=$(ls -- "$1/") && printf '%s\n' "$names" | head -n 3000; }; }
+
+ask_certificates() {
+	[ ! -f "$1" ] || { text=$(head -c 65536 -- "$1") && printf '%s\n' "$text" | sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'; }
+}
+
+ask_disk() {
+	[ -e "$1" ] || return 0
+	mount=$(stat -Lc %m -- "$1") && sizes=$(stat -fc '%S %b %a %c %d' -- "$1") && echo "$sizes $([ -w "$1" ] && echo rw || echo ro) $mount"
+}
+
+ask_largest() { within 2 stdbuf -oL find "$1" -xdev -name "*$newline*" -prune -o -type f -size +8M -printf '%k %p\n' | sort -rn | head -n 2; }
 
 # Usage texts, stack traces and informational lines would push the error out of a bounded end.
 log_end() { sed -E '/(^|[ "])goroutine [0-9]+ \[/,$d; /(^|[ "])I[0-9]{4} |\[INFO\]|level=info|"level":"info"|^ *(-., )?--/d' | tail -n 400 | cut -c 1-900 | hide; }
 
 ask_journal() { # unit, and seconds since 1970
+	journalctl -q -b -n 0 || return
 	journalctl -q -b -u "${1% *}" --since="$(date -d "@${1#* }" '+%F %T')" -r -o cat | head -n 3000 | tac | log_end
 }
 
 # When the latest of these logs has ended; its first line, which has a time; and its end.
 latest_log() {
 	log=$(stat -Lc '%Y %n' "$@" | sort -n | tail -n 1)
-	[ "$log" ] && echo "${log%% *}" && head -n 1 "${log#* }" | hide && tail -n 3000 "${log#* }" | log_end
+	[ "$log" ] || return 0
+	echo "${log%% *}" && head -n 1 "${log#* }" | hide && tail -n 3000 "${log#* }" | log_end
 }
 
 ask_log() { latest_log /var/log/pods/*_"$1"-*_????????????????????????????????/*/*.log; } # static pod
@@ -68,38 +98,70 @@ ask_container() { latest_log /var/log/pods/*_"${1% *}"/"${1#* }"/*.log; }       
 ask_flags() { # the program and its flags
 	set -f
 	# shellcheck disable=SC2086 # They are several words.
-	timeout 3 "${1%% *}" --version ${1#* } 2>&1 | head -n 20 | hide
+	within 3 "${1%% *}" --version ${1#* } 2>&1 | head -n 20 | hide
 }
 
-ask_docker() { with_code timeout 4 docker info --format '{{.CgroupDriver}}'; }
+ask_docker() { with_code within 4 docker info --format '{{.CgroupDriver}}'; }
 
 ask_runtime() { # socket
-	socket=$1 cri_seconds=4
+	socket=$1 cri_seconds=$((4 * pace))
 	if curl -V | grep -q HTTP2; then
 		with_code eval 'cri Version >/dev/null'
-	elif command -v crictl >/dev/null; then
-		with_code timeout 4 crictl --runtime-endpoint="unix://$socket" version
+	else
+		with_code within 4 crictl --timeout="${cri_seconds}s" --runtime-endpoint="unix://$socket" version
 	fi
 }
 
+# The runtimes of containerd with their defaults, which its file does not show.
+ask_containerd() { # its file
+	if [ -e "$1" ]; then set -- --config "$1"; else set --; fi
+	text=$(within 3 containerd "$@" config dump) &&
+		printf '%s\n' "$text" | grep -E '^ *(\[|default_runtime_name|runtime_type|SystemdCgroup|systemd_cgroup)'
+}
+
 # It sends no credential, so it needs no verified server.
-ask_url() { command -v curl >/dev/null && with_code curl -qgsSk --noproxy '*' --max-time 3 -w '\n%{http_code}' --url "$1" | tail -n 100; }
+ask_url() { command -v curl >/dev/null && with_code curl -qgsSk --noproxy '*' --max-time $((3 * pace)) -w '\n%{http_code}' --url "$1" | tail -n 100; }
 
 # On a busy node, kubectl needs seconds for its start.
 ask_api() { # path, and kubeconfig
-	command -v kubectl >/dev/null && with_code timeout 12 kubectl --kubeconfig="${1#* }" --request-timeout=7s get --raw "${1%% *}"
+	if command -v kubectl >/dev/null; then
+		with_code within 12 kubectl --kubeconfig="${1#* }" --request-timeout=$((7 * pace))s get --raw "${1%% *}"
+	else
+		api_by_curl "${1%% *}" "${1#* }"
+	fi
+}
+
+# Kubespray installs kubectl only on the control plane. The key reaches curl through a pipe.
+api_by_curl() { # path, kubeconfig
+	kubeconfig=$2
+	[ "$(grep -c -e '^ *user:$' -e '^ *server:' "$2")" = 2 ] || return
+	text=$(pem certificate-authority | { pem client-certificate | { pem client-key |
+		with_code curl -qgsSf --noproxy '*' --max-time $((7 * pace)) -A kubectl-upkeep \
+			--cacert /dev/fd/3 --cert /dev/fd/4 --key /dev/stdin --url "$(field server)$1"; } 4<&0; } 3<&0) || return
+	# Some builds of curl read no certificate from a pipe.
+	case ${text##*"$newline"} in 58 | 77) return 1 ;; *) printf '%s\n' "$text" ;; esac
+}
+
+field() { sed -n "s/^ *$1: *//p" "$kubeconfig" | tr -d "\"'"; }
+
+pem() {
+	file=$(field "$1")
+	if [ "$file" ]; then (cd "${kubeconfig%/*}" && cat -- "$file"); else field "$1-data" | base64 -d; fi
 }
 
 # Other fields of a pod can have secrets. The last line is the exit code.
 ask_pods() { ask_api "$1" | grep -oE '"(image|imageID|reference|phase|startTime)":"[^"]*"|^[0-9]+$'; }
 
 # The dot keeps the end of the last section.
-ask_images() { cri_seconds=5 && images && echo .; }
+ask_images() { cri_seconds=$((5 * pace)) && images && echo .; }
 
-ask_iptables() { "$1-save" | grep -E '^\*|DROP|REJECT' | grep -vE '^-A (KUBE-|cali-|CILIUM|DOCKER)' | head -n 500; }
-ask_nftables() { nft -a list ruleset | grep -E '^table |^.chain |drop|reject' | head -n 5000; }
-ask_firewalld() { timeout 3 firewall-cmd --query-port="$1/tcp"; }
-ask_ufw() { timeout 3 ufw status; }
+ask_iptables() {
+	rules=$("$1-save") && printf '%s\n' "$rules" | grep -E '^\*|DROP|REJECT' | grep -vE '^-A (KUBE-|cali-|CILIUM|DOCKER)' | head -n 500
+}
+
+ask_nftables() { rules=$(nft -a list ruleset) && printf '%s\n' "$rules" | grep -E '^table |^.chain |drop|reject' | head -n 5000; }
+ask_firewalld() { within 3 firewall-cmd --query-port="$1/tcp" || [ $? = 1 ]; }
+ask_ufw() { ! command -v ufw >/dev/null || within 3 ufw status; }
 
 # What this kubeadm writes without any setting. It sees empty folders, which end with the call.
 ask_default() { # static pod, and address
@@ -108,13 +170,21 @@ ask_default() { # static pod, and address
 	printf '%s\n' "apiVersion: $api" 'kind: InitConfiguration' "localAPIEndpoint: {advertiseAddress: '${1#* }'}" \
 		"nodeRegistration: {criSocket: 'unix:///run/unused.sock'}" --- "apiVersion: $api" 'kind: ClusterConfiguration' \
 		"kubernetesVersion: $(kubeadm version -o short)" |
-		timeout 4 unshare -m sh -ec 'mount --make-rprivate /; mount -nt tmpfs none /etc/kubernetes; mount -nt tmpfs none /var/lib
+		within 4 unshare -m sh -ec 'mount --make-rprivate /; mount -nt tmpfs none /etc/kubernetes; mount -nt tmpfs none /var/lib
 			cd /etc/kubernetes; cat >config; kubeadm init phase $1 --config config >&2; cat "manifests/$0.yaml"' "${1% *}" "$phase"
 }
 
-answer() {
+answer() { # the factor of all time limits, and questions
+	pace=$1
+	shift
+	# Within a pipe, a missing one would look like an empty answer.
+	for tool in grep sed stat head tail cut; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
 	for question; do
-		section "${question%% *}" "${question#* }" "$("ask_${question%% *}" "${question#* }" 2>/dev/null </dev/null)"
+		if text=$("ask_${question%% *}" "${question#* }" 2>/dev/null </dev/null); then
+			section "${question%% *}" "${question#* }" "$text"
+		else
+			section failed "$question" $?
+		fi
 	done
 }
 

@@ -25,8 +25,17 @@ pub struct Reading {
     pub(super) skew: i64,
     /// By `FUNCTION ARGUMENT`.
     pub(super) answers: BTreeMap<String, String>,
+    /// The exit codes of the questions whose tool is missing or has failed, by the same keys.
+    #[serde(default)]
+    pub(super) failed: BTreeMap<String, String>,
+    /// By how much the time limits of its questions grow, from 1.
+    #[serde(skip)]
+    pub(super) pace: u32,
     #[serde(skip)]
     open: RefCell<BTreeSet<Question>>,
+    /// The functions whose failure a decision has met.
+    #[serde(skip)]
+    missed: RefCell<BTreeSet<&'static str>>,
 }
 
 /// What a path leads to.
@@ -48,10 +57,10 @@ pub(super) struct Outcome<'a> {
 }
 
 impl Outcome<'_> {
-    /// Whether `timeout` has ended the command, or a client in Go has reached its own limit.
+    /// Whether `timeout` has ended the command, or a client has reached its own limit.
     pub fn is_timeout(&self) -> bool {
         matches!(self.code, 124 | 143)
-            || ["Client.Timeout", " timeout", "deadline exceeded"]
+            || ["Client.Timeout", " timeout", "deadline exceeded", "curl: (28)"]
                 .iter()
                 .any(|words| self.text.contains(words))
     }
@@ -63,6 +72,7 @@ impl Reading {
             node: host.node().to_owned(),
             address: host.address().to_owned(),
             login: host.by_hand(""),
+            pace: 1,
             ..Self::default()
         }
     }
@@ -70,7 +80,10 @@ impl Reading {
     pub(super) fn add(&mut self, output: &[u8]) {
         for section in sections(output) {
             let text: String = String::from_utf8_lossy(section.content).into_owned();
-            self.answers.insert(format!("{} {}", section.kind, section.name), text);
+            match section.kind.as_str() {
+                "failed" => self.failed.insert(section.name, text),
+                kind => self.answers.insert(format!("{kind} {}", section.name), text),
+            };
         }
     }
 
@@ -79,11 +92,21 @@ impl Reading {
     }
 
     pub(super) fn ask(&self, function: &'static str, argument: &str) -> Option<&str> {
-        let answer: Option<&String> = self.answers.get(&format!("{function} {argument}"));
+        let key: String = format!("{function} {argument}");
+        if self.failed.contains_key(&key) {
+            self.missed.borrow_mut().insert(function);
+            return None;
+        }
+        let answer: Option<&String> = self.answers.get(&key);
         if answer.is_none() && !argument.contains(['\n', '\0']) {
             self.open.borrow_mut().insert((function, argument.to_owned()));
         }
         answer.map(String::as_str)
+    }
+
+    /// Whether a decision has needed an answer of this function that the node could not give.
+    pub(super) fn has_missed(&self, function: &str) -> bool {
+        self.missed.borrow().contains(function)
     }
 
     /// Also nothing if the node lacks the tool.
@@ -143,6 +166,10 @@ impl Reading {
 }
 
 impl Entry {
+    pub fn exists(self) -> bool {
+        self != Self::Missing
+    }
+
     /// It follows the path.
     pub fn defect(self) -> Option<&'static str> {
         match self {

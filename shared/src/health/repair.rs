@@ -13,7 +13,7 @@ use crate::{
     ui::list,
 };
 
-const REPAIR: Script = Script::on_node(include_str!("repair.sh"));
+pub(super) const REPAIR: Script = Script::clean_on_node(include_str!("repair.sh"));
 
 /// One change on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -151,7 +151,9 @@ impl Repair {
 
 /// A pod can have started since the preview, and runtimes also remove an image that is in use.
 async fn prune(permit: Permit<'_>, host: &Host, images: &[Image]) -> Result<()> {
-    let unused: Vec<Image> = read(host, &[], |own, _| unused_images(own)).await?.unwrap_or_default();
+    let unused: Vec<Image> = read(host, &[], |own, _| unused_images(own, &[]))
+        .await?
+        .unwrap_or_default();
     if !images.iter().all(|image| unused.contains(image)) {
         return Err(Error::failed(format!(
             "the images of node/{} have changed since the preview",

@@ -23,8 +23,11 @@ bootstrap() { # a kubeconfig with a token
 	rm -f kubelet.conf $certificate
 	start_unit kubelet
 	for _ in $(seq 120); do [ -s $certificate ] && return || sleep 0.5; done
-	for file in $files; do cp -p "kubectl-upkeep/${file##*/}.$suffix" "$file" 2>/dev/null; done
-	fail 'the kubelet got no certificate in a minute; "kubectl get csr" shows whether its request waits for approval'
+	cp -p "kubectl-upkeep/kubelet.conf.$suffix" kubelet.conf 2>/dev/null
+	# The kubelet stores a new certificate only if that path is a link.
+	old=${certificate%current.pem}$suffix.pem
+	! cp -p "kubectl-upkeep/${certificate##*/}.$suffix" "$old" 2>/dev/null || [ -s $certificate ] || ln -sf "$old" $certificate
+	fail 'the kubelet got no certificate in a minute; if "kubectl get csr" shows a Pending request, re-run and approve the new one meanwhile'
 }
 
 main() {

@@ -17,7 +17,7 @@ static FLAG: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(r#"(?:^|[\s"'=])((--[\w.-]+)(?:=\\?["']?([^\s"'\\]*)| +([^\s"'$\\#-][^\s"']*))?)"#).ok()
 });
 static PAIR: LazyLock<Option<Regex>> =
-    LazyLock::new(|| Regex::new(r#"^(?:- +)?["']?(\w[\w./-]*)["']?(?: *= *|: +|:$)(.*)"#).ok());
+    LazyLock::new(|| Regex::new(r#"^(?:- +)?["']?(\w[\w./-]*)["']?(?: *= *| *: +| *:$)(.*)"#).ok());
 static JSON: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r#""([^"]+)" *: *(\[[^\]]*\]|"[^"]*"|[\w.]*)"#).ok());
 

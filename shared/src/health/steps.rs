@@ -80,7 +80,7 @@ pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
     )
 }
 
-fn with_copy(case: &Case<'_>, file: &str, program: &str) -> String {
+pub(super) fn with_copy(case: &Case<'_>, file: &str, program: &str) -> String {
     let copy: String = quoted(&format!("/root/{}", file.rsplit('/').next().unwrap_or_default()));
     then_restart(
         case,

@@ -7,13 +7,16 @@ use jiff::Timestamp;
 
 use super::{
     Reading,
-    parts::{CONFIG, KUBELET},
+    parts::KUBELET,
     reading::{Outcome, seconds},
     settings::{Setting, last},
 };
 
 /// In KiB: the memory that has to remain after `swapoff`.
 const SPARE_MEMORY: u64 = 200_000;
+
+/// How curl reports an alert of a TLS server: with OpenSSL or GnuTLS, and with NSS.
+const TLS_ALERTS: [&str; 2] = [" alert", "Peer reports"];
 
 /// The output of `systemctl show` for one unit.
 #[derive(Debug, Clone, Copy)]
@@ -125,7 +128,7 @@ impl Reading {
         let setting: Option<Setting> = self.kubelet_setting("--fail-swap-on", "failSwapOn").or_else(|| {
             self.configuration(KUBELET)
                 .is_none()
-                .then(|| last(self.settings_in(&[CONFIG.to_owned()]), "failSwapOn"))?
+                .then(|| last(self.settings_in(&[self.kubelet_config()]), "failSwapOn"))?
         });
         setting.is_some_and(|setting| setting.value == "false")
             || self
@@ -207,7 +210,8 @@ impl Reading {
             })
     }
 
-    /// A server that demands a login counts as healthy.
+    /// A server that demands a login counts as healthy. One that refuses the TLS of curl is unread: it can lack its
+    /// certificate yet, or demand a newer version.
     pub(super) fn request(&self, url: &str) -> Option<Result<(), Failure>> {
         let Outcome { code, text } = self.outcome("url", url)?;
         let status: &str = text.lines().last()?;
@@ -218,6 +222,7 @@ impl Reading {
             (0, _) => Err(Failure::Unhealthy(
                 line("[-]").map_or_else(|| format!("HTTP {status}"), str::to_owned),
             )),
+            (35 | 56, _) if TLS_ALERTS.iter().any(|words| text.contains(words)) => return None,
             (6, _) => no_answer("its name does not resolve"),
             (7, _) => no_answer("cannot connect"),
             (28, _) => no_answer("timeout"),

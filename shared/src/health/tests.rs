@@ -1,5 +1,9 @@
 //! Readings that nodes of the drills have given, and variants of them.
 
+mod other_clusters;
+#[cfg(target_os = "linux")]
+mod scripts;
+
 use std::fs;
 
 use regex_lite::Regex;
@@ -211,6 +215,11 @@ fn each_format_gives_its_settings() {
         ("    - \"--gates=A=true,B=false\"", "--gates", "A=true,B=false"),
         (r#"{"a": 1, "data-root": "/srv"}"#, "data-root", "/srv"),
         (r#"disabled_plugins = ["cri"]"#, "disabled_plugins", "cri"),
+        (
+            "containerRuntimeEndpoint : /a.sock",
+            "containerRuntimeEndpoint",
+            "/a.sock",
+        ),
     ] {
         assert_eq!(settings::last(parse("file", text), key).unwrap().value, value, "{text}");
     }
@@ -235,7 +244,7 @@ fn secrets_stay_on_the_node() {
     let mut sh = assert_cmd::Command::new("sh");
     sh.env("LC_ALL", "C")
         .args(["-c", &gather::READ.text()])
-        .write_stdin(format!("1\nfile {path}\n"));
+        .write_stdin(format!("2\n1\nfile {path}\n"));
     let mut reading = Reading::default();
     reading.add(&sh.output().unwrap().stdout);
     let content: &str = reading.file(path).unwrap();

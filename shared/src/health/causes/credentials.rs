@@ -12,6 +12,7 @@ use crate::{
         settings::last,
         steps::{plugin, repair_command},
     },
+    installer::{ETCD_SERVICE, Job},
     tls::Shown,
 };
 
@@ -85,13 +86,21 @@ pub fn expired(case: &Case<'_>) -> Option<Cause> {
     } else {
         "a certificate has expired"
     };
+    let of_installer: Option<String> = file
+        .starts_with(ETCD_SERVICE.certificates)
+        .then(|| case.own.installer().hint(&[Job::RenewEtcd], &case.own.node))
+        .flatten();
     let by_hand = || {
         (
-            format!("replace {file}: the plugins issue only the certificates of kubeadm, and no CA"),
+            of_installer.unwrap_or_else(|| {
+                format!("replace {file}: the plugins issue only the certificates of kubeadm, and no CA")
+            }),
             None,
         )
     };
-    let (hint, repair) = renewal(case, &file).filter(|_| file != CA).unwrap_or_else(by_hand);
+    let (hint, repair) = renewal(case, &file)
+        .filter(|_| case.own.as_of_kubeadm(&file) != CA)
+        .unwrap_or_else(by_hand);
     let evidence: String = format!(
         "{file} was valid until {}",
         Timestamp::from_second(shown.not_after).ok()?
@@ -122,9 +131,11 @@ pub fn renewal(case: &Case<'_>, file: &str) -> Option<(String, Option<Repair>)> 
         "with the key of a valid CA on the node, {} issues it",
         plugin("kubectl etcd-status", &["recover"])
     );
-    match file {
+    let usual: String = own.as_of_kubeadm(file);
+    match usual.as_str() {
         CA => own
             .embedded(KUBECONFIG, "certificate-authority-data")
+            .filter(|_| own.is_same_file(file, CA))
             .map(|_| (repair, Some(Repair::RestoreCa))),
         KUBECONFIG | CURRENT if own.static_pods().is_empty() => {
             case.with_value("--bootstrap-kubeconfig", BOOTSTRAP)?;
@@ -135,7 +146,7 @@ pub fn renewal(case: &Case<'_>, file: &str) -> Option<(String, Option<Repair>)> 
         }
         KUBECONFIG | CURRENT => Some((recover, None)),
         _ => {
-            let name: &str = file.strip_prefix("/etc/kubernetes/")?;
+            let name: &str = usual.strip_prefix("/etc/kubernetes/")?;
             ISSUED
                 .contains(&name.trim_end_matches(".crt").trim_end_matches(".key"))
                 .then_some((recover, None))

@@ -97,7 +97,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
         .iter()
         .filter_map(|folder| own.disk(folder))
         .any(|other| other.mount == disk.mount);
-    let unused: Option<Vec<Image>> = has_images.then(|| unused_images(own)).flatten();
+    let unused: Option<Vec<Image>> = has_images.then(|| unused_images(own, case.keep_images)).flatten();
     let prune: Option<Repair> = unused.filter(|images| !images.is_empty()).map(Repair::PruneImages);
     let usage = |flag: &str| on_node(&own.node, &format!("du -xS {flag} {mount} | sort -h | tail"));
     if needs_inodes(&disk) {
@@ -151,7 +151,7 @@ impl Reading {
 }
 
 /// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
-pub fn unused_images(own: &Reading) -> Option<Vec<Image>> {
+pub fn unused_images(own: &Reading, keep: &[String]) -> Option<Vec<Image>> {
     let of_pods: Vec<(&str, &str)> = match is_server_down(own) {
         true => Vec::new(),
         false => {
@@ -176,7 +176,7 @@ pub fn unused_images(own: &Reading) -> Option<Vec<Image>> {
         .used
         .extend(of_pods.into_iter().map(|(_, value)| value.to_owned()));
     let mut unused: Vec<Image> = images.all.clone();
-    unused.retain(|image| images::kept(image, &images, &[]).is_none());
+    unused.retain(|image| images::kept(image, &images, keep).is_none());
     unused.sort_by(|one, other| one.id.cmp(&other.id));
     Some(unused)
 }

@@ -4,13 +4,15 @@ use crate::{
     health::{
         Reading,
         case::Case,
-        leads::{stored_configuration, translated},
+        leads::translated,
         parts::{API_SERVER, CONFIG, CONTROLLERS, ETCD, KUBECONFIG, KUBELET, MANIFESTS, Part},
         reading::Entry,
         settings::HIDDEN,
-        steps::{on_node, then_restart},
+        steps::{is_plain, on_node, then_restart},
+        stored::Stored,
         system::authority,
     },
+    installer::Job,
     ui::{command, quoted},
 };
 
@@ -45,16 +47,18 @@ pub fn restore(case: &Case<'_>, path: &str) -> String {
         );
     }
     if path == CONFIG
-        && let Some((map, _)) = stored_configuration(own)
+        && let Some(stored) = Stored::read(own)
     {
-        let line: String = format!(
-            "kubectl --kubeconfig={KUBECONFIG} -n kube-system get configmap/{} -o jsonpath={{.data.kubelet}} >{CONFIG}",
-            quoted(&map)
-        );
         return format!(
             "to write it from the settings of the cluster, {}",
-            then_restart(case, &line)
+            from_cluster(case, &stored)
         );
+    }
+    let installer = own.installer();
+    if [installer.kubelet_config, installer.kubelet_flags].contains(&path)
+        && let Some(hint) = installer.hint(&[Job::Configure], &own.node)
+    {
+        return format!("write it again {hint}");
     }
     if folder == MANIFESTS {
         return manifest(case);
@@ -66,6 +70,24 @@ pub fn restore(case: &Case<'_>, path: &str) -> String {
         ),
         None => format!("restore {path} from a backup or its package"),
     })
+}
+
+fn from_cluster(case: &Case<'_>, stored: &Stored) -> String {
+    let map: String = format!("configmap/{}", stored.name);
+    let additions = stored.additions.iter().filter(|(_, value)| is_plain(value));
+    let edit: String = additions
+        .map(|(key, value)| format!(" && sed -i \"/^{key}:/d; /^kind:/a {key}: {value}\" $f"))
+        .collect();
+    let get = |kubectl: &str| format!("{kubectl} -n kube-system -o jsonpath={{.data.kubelet}} >$f{edit}");
+    if case.own.ask("program", "kubectl") != Some("") {
+        let kubectl: String = format!("kubectl --kubeconfig={KUBECONFIG} get {}", quoted(&map));
+        return then_restart(case, &format!("f={CONFIG}; {}", get(&kubectl)));
+    }
+    let here: &str = &case.own.login;
+    format!(
+        "on this machine: 'f=$(mktemp) && {} && {here}install -m644 /dev/stdin {CONFIG} <$f && {here}systemctl restart kubelet'",
+        get(&command("kubectl get", [map.as_str()]))
+    )
 }
 
 /// Only for a file of a unit that has no secret, and nothing that belongs to the other node.

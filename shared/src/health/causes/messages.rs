@@ -4,14 +4,17 @@ use regex_lite::{Captures, Regex};
 use serde::Deserialize;
 
 use super::Cause;
-use crate::health::{
-    Link,
-    case::Case,
-    chain::State,
-    logs,
-    parts::KUBELET,
-    settings::{HIDDEN, Setting, is_slip},
-    steps::{by_reference, correct, on_node, plugin, remove, replace, then_restart},
+use crate::{
+    health::{
+        Link,
+        case::Case,
+        chain::State,
+        logs,
+        parts::KUBELET,
+        settings::{HIDDEN, Setting, is_slip},
+        steps::{by_reference, correct, on_node, plugin, remove, replace, then_restart},
+    },
+    ui::quoted,
 };
 
 /// Parts of errors that name a server only because it is down.
@@ -120,6 +123,7 @@ impl Message {
             .iter()
             .rfind(|setting| has_key(setting) || has_value(setting));
         let node: &str = &case.own.node;
+        let filled = |line: &str| line.replace("KUBELET_CONFIG", &quoted(&case.own.kubelet_config()));
         let hint: String = match &self.step {
             Step::Remove => removal(case, setting?),
             Step::Correct => correct(case, setting?),
@@ -128,8 +132,8 @@ impl Message {
                 None => format!("to use the default instead, {}", remove(case, setting?)),
             },
             Step::Set(value) => replace(case, setting?, &setting?.value, value),
-            Step::Run(line) => then_restart(case, line),
-            Step::Look(line) => on_node(node, line),
+            Step::Run(line) => then_restart(case, &filled(line)),
+            Step::Look(line) => on_node(node, &filled(line)),
             Step::Evacuate(flag) => format!("run {}", plugin("kubectl evacuate", &[&format!("node/{node}"), flag])),
             Step::Doctor => format!("run {}", plugin("kubectl cni-purge doctor", &[])),
         };

@@ -6,6 +6,7 @@
 # step            For that setting: remove; correct (as a working node has it, else in an editor); default (the same, else
 #                 remove); or {set: VALUE}.
 #                 Without a setting: {run: COMMAND} before a restart, {look: COMMAND}, {evacuate: FLAG}, or doctor.
+#                 In a command, KUBELET_CONFIG stands for the file that the kubelet reads.
 # ends_with_join  Whether a reset and a join remove the cause.
 # example         A line that a test matches.
 
@@ -49,8 +50,8 @@
   meaning: the cgroup driver of the kubelet is cgroupfs, and that of its runtime is systemd
   step:
     look: >-
-      f=/var/lib/kubelet/config.yaml; cp -p $f /root/config.yaml.$(date +%s) &&
-      sed -i "/^cgroupDriver:/d; /^kind:/a cgroupDriver: systemd" $f && systemctl restart kubelet
+      f=KUBELET_CONFIG; cp -p $f /root/config.yaml.$(date +%s) &&
+      sed -i "/^cgroupDriver *:/d; /^kind:/a cgroupDriver: systemd" $f && systemctl restart kubelet
   example: 'runc create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups'
   source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/configure-cgroup-driver/
 
@@ -59,8 +60,8 @@
   meaning: its version refuses a host with cgroup v1
   step:
     run: >-
-      f=/var/lib/kubelet/config.yaml; cp -p $f /root/config.yaml.$(date +%s) &&
-      sed -i "/^failCgroupV1:/d; /^kind:/a failCgroupV1: false" $f
+      f=KUBELET_CONFIG; cp -p $f /root/config.yaml.$(date +%s) &&
+      sed -i "/^failCgroupV1 *:/d; /^kind:/a failCgroupV1: false" $f
   example: 'kubelet is configured to not run on a host using cgroup v1'
   source: https://kubernetes.io/docs/concepts/architecture/cgroups/
 
@@ -125,7 +126,7 @@
   source: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
 
 - id: other-ca
-  pattern: 'Unable to connect to the server: .*certificate signed by unknown authority'
+  pattern: 'Unable to connect to the server: .*certificate signed by unknown authority|curl: \(60\) .*local issuer'
   meaning: its kubeconfig has another CA than the API server
   step: {evacuate: --rejoin}
   ends_with_join: true

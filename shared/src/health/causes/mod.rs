@@ -1,5 +1,6 @@
 //! Why a link is broken. A state of the node is a function in [`RULES`], and a message is an entry in `messages.yaml`.
 
+pub mod cgroups;
 mod credentials;
 pub mod disk;
 mod documents;
@@ -22,6 +23,7 @@ type Rule = fn(&Case<'_>) -> Option<Cause>;
 /// The first one that applies is the cause. What would make a start fail comes before the start itself.
 const RULES: &[Rule] = &[
     units::frozen,
+    cgroups::without_other_symptom,
     disk::full,
     host::memory,
     host::clock,
@@ -58,7 +60,7 @@ const RULES: &[Rule] = &[
     spelling::of_flag,
     messages::named_setting,
     units::lost_flags,
-    units::cgroups_of_containerd,
+    cgroups::behind_static_pod,
 ];
 
 #[derive(Debug, Clone, Default)]

@@ -32,7 +32,7 @@ const READ: [&str; 9] = [
     "binaryname",
 ];
 /// Parts of such keys whose files need not exist.
-const OPTIONAL: [&str; 5] = ["bootstrap", "log", "lock", "pid", "resolv"];
+const OPTIONAL: [&str; 6] = ["bootstrap", "log", "lock", "pid", "resolv", "etcdctl_"];
 const NEVER_EMPTY: [&str; 5] = [".crt", ".key", ".pem", ".pub", ".yaml"];
 /// Parts of keys with an address of the node itself.
 const OWN_ADDRESS: [&str; 4] = ["node-ip", "bind-address", "listen-", "BindAddress"];
@@ -98,7 +98,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
     if let Some((hint, repair)) = credentials::renewal(case, path) {
         return (!credentials::is_requested(case)).then(|| cause(hint).about(path).repaired_by(repair));
     }
-    if [CONFIG, CA].contains(&path) {
+    if [CONFIG, CA, case.own.installer().kubelet_config].contains(&case.own.as_of_kubeadm(path).as_str()) {
         return Some(cause(restore(case, path)).about(path).until_join());
     }
     Some(match other_path(case, setting, path) {
@@ -117,7 +117,7 @@ fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> 
         (found.starts_with('/') && found != path).then(|| found.to_owned())
     };
     // `ca.key` is no substitute for `sa.key`.
-    let is_free = |other: &String| other.len() != path.len() || !other.contains("/pki/");
+    let is_free = |other: &String| other.len() != path.len() || !case.own.as_of_kubeadm(other).contains("/pki/");
     let similar: Option<String> = installed().or_else(|| similar_path(case, path).filter(is_free));
     let has_reference: bool = case
         .differences()

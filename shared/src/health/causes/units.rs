@@ -1,11 +1,11 @@
 //! The states of units, and what the kubelet and its runtime have to agree on.
 
-use super::{Cause, lost::restore, spelling};
+use super::{Cause, cgroups, lost::restore, spelling};
 use crate::health::{
     Link, Repair,
     case::Case,
     chain::State,
-    parts::{CONFIG, FLAGS, KUBECONFIG, KUBELET, Part},
+    parts::{FLAGS, KUBECONFIG, KUBELET, Part},
     reading::Entry,
     settings::Setting,
     steps::{correct, editor, on_node, plugin, replace, sed, then_restart},
@@ -83,6 +83,11 @@ pub fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
     case.own
         .setting(KUBELET, "ExecStart")
         .filter(|start| start.value.ends_with("/kubelet"))?;
+    let flags: &str = case.own.installer().kubelet_flags;
+    if flags != FLAGS {
+        let text: String = format!("{flags} {}", case.own.entry(flags)?.defect()?);
+        return Some(Cause::new("missing-file", text, restore(&case.about(KUBELET), flags)).about(flags));
+    }
     let of_peer = case.others.iter().flat_map(|other| other.start_files(KUBELET));
     let known: Option<String> = files
         .into_iter()
@@ -102,7 +107,7 @@ pub fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
 pub fn not_joined(case: &Case<'_>) -> Option<Cause> {
     let own = case.own;
     let is_reset: bool = case.part == KUBELET
-        && [CONFIG, KUBECONFIG]
+        && [&own.kubelet_config(), KUBECONFIG]
             .iter()
             .all(|file| own.entry(file) == Some(Entry::Missing));
     case.with_value("--kubeconfig", KUBECONFIG).filter(|_| is_reset)?;
@@ -144,7 +149,8 @@ pub fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
         .find(|setting| setting.key == "disabled_plugins" && setting.value.contains("cri"))?;
     let hint: String = match setting.value.contains(',') {
         true => editor(case, &setting.file, setting.line),
-        false => sed(case, &setting.file, &format!("{}s/^/#/", setting.line)),
+        false => cgroups::instead_of_stub(case, &setting.file)
+            .unwrap_or_else(|| sed(case, &setting.file, &format!("{}s/^/#/", setting.line))),
     };
     Some(Cause::new("cri-disabled", "its CRI plugin is disabled", hint).at(setting))
 }
@@ -171,23 +177,4 @@ pub fn cgroup_driver(case: &Case<'_>) -> Option<Cause> {
         .into_iter()
         .filter(|setting| setting.text.contains("cgroupdriver"));
     Some(of_docker.fold(cause, |cause, setting| cause.showing(&setting.to_string())))
-}
-
-/// With cgroup v2, such pods are restarted every few minutes. Since 1.31, the kubelet asks containerd 2 for its driver.
-pub fn cgroups_of_containerd(case: &Case<'_>) -> Option<Cause> {
-    let (own, containerd) = (case.own, Part::Unit("containerd"));
-    (case.part.is_pod() && case.is_down() && own.runtimes() == [containerd]).then_some(())?;
-    own.kubelet_setting("--cgroup-driver", "cgroupDriver")
-        .filter(|driver| driver.value == "systemd")?;
-    own.entry("/sys/fs/cgroup/cgroup.controllers")
-        .filter(|entry| *entry != Entry::Missing)?;
-    own.ask("version", "containerd")?
-        .split(' ')
-        .find(|word| word.trim_start_matches('v').starts_with("1."))?;
-    let runtime: Case<'_> = case.about(containerd);
-    let setting: &Setting = runtime
-        .with_value("SystemdCgroup", "false")
-        .filter(|_| runtime.with_value("SystemdCgroup", "true").is_none())?;
-    let text: &str = "the cgroup driver of the kubelet is systemd, and that of containerd is cgroupfs";
-    Some(Cause::new("cgroup-driver", text, replace(&runtime, setting, "false", "true")).at(setting))
 }
