@@ -25,7 +25,8 @@
     `etcdctl endpoint health` does not show that, so it is easy to miss.
   fix: >-
     Start the failed member, or remove it before you add a new one. A member that you add first raises the quorum: three voters
-    with one failed become four with a quorum of three, and only two are healthy.
+    with one failed become four with a quorum of three, and only two are healthy. If its machine is lost for good, run
+    `kubectl etcd-status remove MEMBER`. A node that SSH does not reach can be only slow.
   sources: [https://etcd.io/docs/v3.6/faq/, https://etcd.io/docs/v3.6/op-guide/runtime-configuration/]
 
 - id: Q3
@@ -222,10 +223,11 @@
 
 - id: N1
   title: Control plane node does not work
-  levels: WARN, CRIT
+  levels: INFO, WARN, CRIT
   meaning: >-
     With `--sudo`: the first broken link of a kubeadm node. That is its host, its runtime, its kubelet, a static pod, its way to
     the API server, or its Node. The verdict stays that of etcd. WARN if it only starts no new pod, or cannot be examined.
+    INFO names parts that are unread, and a kubelet that waits for its serving certificate.
   fix: >-
     Run `kubectl etcd-status recover --sudo`. It rewrites no setting: for a wrong one, run the command in the hint first.
   sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]

@@ -136,6 +136,14 @@ impl Access {
         }
     }
 
+    /// For an operation: a slow login gets a second try, and no repair removes these images.
+    pub(crate) fn prepare_operation(&self, keep_images: &[String]) {
+        if let Source::Ssh(nodes) = &self.source {
+            nodes.is_patient.set(true);
+            nodes.keep_images.replace(keep_images.to_vec());
+        }
+    }
+
     /// Queries all members and runs the checks.
     pub async fn diagnose(&self) -> (Facts, Diagnosis) {
         let (facts, _) = self.facts(self.collector.clone()).await;

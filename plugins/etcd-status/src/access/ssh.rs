@@ -30,6 +30,8 @@ use crate::{
 
 /// Where kubectl connects to without a kubeconfig.
 const NO_KUBECONFIG: &str = "http://localhost:8080";
+/// The second login of an operation gets so many times the limit.
+const SECOND_LOGIN: u32 = 4;
 
 /// The control plane nodes.
 pub struct Nodes {
@@ -42,9 +44,15 @@ pub struct Nodes {
     named: BTreeMap<String, String>,
     /// The API server, or why the kubeconfig does not lead to it.
     pub connection: Result<Connection, String>,
-    /// For the login and the files of one node.
+    /// For the login to one node, and for each pause of its script.
     limit: Duration,
+    /// Whether a late login is tried again. A status would only take longer for each machine that is off.
+    pub is_patient: Cell<bool>,
+    /// The nodes whose second login has failed too.
+    silent: RefCell<BTreeSet<String>>,
     pub depth: Cell<Depth>,
+    /// `--keep-image`.
+    pub keep_images: RefCell<Vec<String>>,
     /// Nodes with a member, but without the label of the control plane.
     unlabelled: RefCell<BTreeMap<String, String>>,
 }
@@ -64,7 +72,10 @@ impl Nodes {
             named: ssh.ssh_hosts.iter().cloned().collect(),
             connection,
             limit: options.timeout,
+            is_patient: Cell::new(false),
+            silent: RefCell::default(),
             depth: Cell::new(Depth::Units),
+            keep_images: RefCell::default(),
             unlabelled: RefCell::default(),
             seen: RefCell::default(),
             machine_ids: RefCell::default(),
@@ -81,6 +92,7 @@ impl Nodes {
         };
         let mut view = View::default();
         view.depth = self.depth.get();
+        view.keep_images = self.keep_images.borrow().clone();
         if let (Depth::Whole, None, Some(server)) = (view.depth, &facts.kubernetes, self.server())
             && server.starts_with("https://")
             && health::is_unreached(server).await
@@ -141,7 +153,7 @@ impl Nodes {
     /// Adds this machine if it is a control plane node of the cluster in the kubeconfig, or if there is no kubeconfig.
     async fn add_this_node(&self) {
         const BELONGS: Script =
-            Script::new(r#"cd /etc/kubernetes && [ -d pki/etcd ] && grep -qF "server: $(cat)" ./*.conf"#);
+            Script::clean(r#"cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF "server: $(cat)" ./*.conf"#).reading();
         let server: &str = self
             .server()
             .unwrap_or_default()
@@ -265,10 +277,20 @@ impl Nodes {
 
     /// Reads these nodes at the same time. One that does not respond ends with its own time limit.
     async fn look(&self, nodes: &BTreeMap<String, String>) -> Vec<Reached> {
-        let nodes = nodes
-            .iter()
-            .map(|(node, address)| look(self.hosts.host(node, address), self.limit));
-        join_all(nodes).await
+        join_all(nodes.iter().map(|(node, address)| self.look_at(node, address))).await
+    }
+
+    async fn look_at(&self, node: &str, address: &str) -> Reached {
+        let first: Reached = look(self.hosts.host(node, address), self.limit).await;
+        let is_late: bool = matches!(first.machine.local, Err(HostError::TimedOut(_)));
+        if !is_late || !self.is_patient.get() || self.silent.borrow().contains(node) {
+            return first;
+        }
+        let second: Reached = look(self.hosts.host(node, address), self.limit * SECOND_LOGIN).await;
+        if second.machine.local.is_err() {
+            self.silent.borrow_mut().insert(node.to_owned());
+        }
+        second
     }
 
     fn server(&self) -> Option<&str> {

@@ -66,10 +66,13 @@ create() { # its name in kubeadm, its path, the flags for its subject between ta
     fi
 }
 
-issue() { # as JSON: the fields of an InitConfiguration and a ClusterConfiguration; for each file, the arguments of create
+issue() { # the folder of certificates; as JSON: the fields of an InitConfiguration and a ClusterConfiguration; for each file, the arguments of create
     cd /etc/kubernetes || exit
     make_work
-    for file in pki/*ca.* pki/etcd/ca.*; do [ ! -e "$file" ] || cp --parents "$file" "$work"; done
+    pki=$1
+    shift
+    mkdir -p "$work/pki/etcd"
+    for file in "$pki"/*ca.* "$pki"/etcd/ca.*; do [ ! -e "$file" ] || cp "$file" "$work/pki${file#"$pki"}"; done
     api=$(kubeadm config print init-defaults | sed -n 's/^apiVersion: kubeadm/kubeadm/p' | head -n 1)
     printf '%s\n' "{\"apiVersion\": \"$api\", \"kind\": \"InitConfiguration\", ${1#?}" --- \
         "{\"apiVersion\": \"$api\", \"kind\": \"ClusterConfiguration\", \"certificatesDir\": \"$work/pki\"," \
@@ -90,7 +93,7 @@ issue() { # as JSON: the fields of an InitConfiguration and a ClusterConfigurati
     for file in $created; do
         case $file in
         *.conf) [ -s "$file" ] || restore_kubeconfig "$file"; replace_user "$work/$file" "$file" ;;
-        *) replace "$work/${file%.crt}.key" "${file%.crt}.key"; replace "$work/$file" "$file" ;;
+        *) for part in "${file%.crt}.key" "$file"; do replace "$work/$part" "$pki/${part#pki/}"; done ;;
         esac
     done
     [ "$file" != kubelet.conf ] || start_unit kubelet

@@ -6,6 +6,7 @@ use k8s_openapi::api::core::v1 as core;
 use serde_json::{Value, json};
 use upkeep::{
     Error, Result,
+    installer::ETCD_SERVICE,
     maintenance::Permit,
     output::{Format, document},
     ssh::{Host, Script, sections},
@@ -21,7 +22,7 @@ use crate::{
     plan::{Cluster, Issued, Node, Task},
 };
 
-const SCRIPT: Script = Script::on_node(concat!(
+const SCRIPT: Script = Script::clean_on_node(concat!(
     include_str!("../gather/machines/processes.sh"),
     include_str!("../gather/machines/kubeconfig.sh"),
     include_str!("certificates.sh"),
@@ -75,6 +76,7 @@ impl<'a> Target<'a> {
         match task {
             Task::PutBack(files) => self.put_back(permit, files).await,
             Task::StartKubelet => self.call(permit, &["start_kubelet"], b"").await,
+            Task::StartService => self.call(permit, &["start_service", ETCD_SERVICE.unit], b"").await,
             Task::Repair(repair) => repair.apply(permit, self.host, None).await,
             Task::Restart(names) => {
                 let words: Vec<&str> = ["restart"]
@@ -155,7 +157,12 @@ impl<'a> Target<'a> {
             "nodeRegistration": {"name": name, "criSocket": "unix:///run/unused.sock"}});
         let cluster = json!({"networking": {"serviceSubnet": services}, "apiServer": {"certSANs": hosts("apiserver")},
             "etcd": {"local": {"serverCertSANs": hosts("etcd-server"), "peerCertSANs": hosts("etcd-peer")}}});
-        let mut words: Vec<String> = vec!["issue".to_owned(), init.to_string(), cluster.to_string()];
+        let mut words: Vec<String> = vec![
+            "issue".to_owned(),
+            plane.certificates(),
+            init.to_string(),
+            cluster.to_string(),
+        ];
         words.extend(
             all.iter()
                 .flat_map(|one| [one.leaf.name.to_owned(), one.leaf.file.to_owned(), self.subject(one)]),

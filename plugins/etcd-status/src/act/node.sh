@@ -37,6 +37,13 @@ put_back() { # files
 
 start_kubelet() { [ "$(members)" ] || end_api_server; start_unit kubelet; }
 
+# etcd tells systemd that it has started only when it has a quorum, which can need the next node.
+start_service() { # unit
+    ! systemctl show -p NeedDaemonReload "$1" | grep -q =yes || systemctl daemon-reload
+    systemctl reset-failed "$1" 2>/dev/null || :
+    systemctl start --no-block "$1"
+}
+
 end() { # fifths of a second until it kills, and a function that prints processes
     tries=0 grace=$1
     shift

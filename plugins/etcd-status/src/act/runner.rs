@@ -66,15 +66,14 @@ pub async fn operate_with(
 ) -> Report {
     let mut run = Maintenance::new(ui, consent.dry_run);
     (run.step_timeout, run.failure) = ((consent.wait, "--wait"), Exit::Failed);
-    let mut runner = Runner::new(access, operation, &run, Some(consent), ui).await;
-    runner.extras = extras;
+    let mut runner = Runner::new(access, operation, extras, &run, Some(consent), ui).await;
     let result = run.run(runner.run()).await;
     runner.into_report(result)
 }
 
 /// As [`operate`], for a step of another command. Its preview and its question have to cover the operation.
 pub async fn operate_within(permit: Permit<'_>, access: &Access, operation: &Operation, ui: &Ui) -> Report {
-    let mut runner = Runner::new(access, operation, &permit, None, ui).await;
+    let mut runner = Runner::new(access, operation, Extras::default(), &permit, None, ui).await;
     let result = Box::pin(runner.run()).await;
     runner.into_report(result)
 }
@@ -88,10 +87,12 @@ impl<'a> Runner<'a> {
     async fn new(
         access: &'a Access,
         operation: &'a Operation,
+        extras: Extras,
         run: &'a Maintenance,
         consent: Option<&'a Consent>,
         ui: &'a Ui,
     ) -> Self {
+        access.prepare_operation(&extras.keep_images);
         if matches!(operation, Operation::Recover) {
             access.examine_nodes(Depth::Whole);
         }
@@ -107,7 +108,7 @@ impl<'a> Runner<'a> {
             confirmed: Vec::new(),
             working: BTreeSet::new(),
             report: Report::default(),
-            extras: Extras::default(),
+            extras,
             clients: Clients::default(),
             databases: Databases::new(),
             left: Vec::new(),
@@ -249,7 +250,14 @@ impl<'a> Runner<'a> {
             self.look.ask_control_plane().await;
         }
         self.note_working();
-        self.plan = plan(goal, &self.cluster(), &self.history)?;
+        let planned: Result<Plan> = plan(goal, &self.cluster(), &self.history);
+        // The steps of a node that is unread now are missing, not done.
+        if !planned.as_ref().is_ok_and(|plan| !plan.steps.is_empty())
+            && let Some(wait) = self.await_unread()?
+        {
+            return Ok(Some(wait));
+        }
+        self.plan = planned?;
         match self.plan.steps.iter().find(|step| step.exceeds(&self.confirmed)) {
             Some(step) => Err(Error::refused(format!(
                 "the risk of a step has grown since the preview: {}",
@@ -258,6 +266,23 @@ impl<'a> Runner<'a> {
             .caused_by(render::verdict(&self.look.diagnosis))
             .hint("before you continue, see the new risk with --dry-run=client")),
             None => Ok(self.plan.steps.first().cloned()),
+        }
+    }
+
+    /// A wait for a node that `recover` has planned to change, and that SSH no longer reads.
+    fn await_unread(&self) -> Result<Option<Step>> {
+        let is_planned = |node: &str| {
+            let mut steps = self.confirmed.iter();
+            steps.any(|step| step.member == node && matches!(step.action, Action::OnNode(_)))
+        };
+        let mut machines = self.look.facts.machines.iter();
+        let unread = machines.find_map(|machine| machine.local.as_ref().err().filter(|_| is_planned(&machine.node)));
+        let (Some(why), Operation::Recover) = (unread, self.operation) else {
+            return Ok(None);
+        };
+        match self.history.elapsed < LONG_WAIT * 2 {
+            true => Ok(Some(Step::wait(&why.evidence().node, "answers by SSH"))),
+            false => Err(Error::from(why.clone()).with_exit(Exit::Incomplete)),
         }
     }
 

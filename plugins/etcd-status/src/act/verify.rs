@@ -108,8 +108,8 @@ impl Runner<'_> {
         let findings = self
             .look
             .diagnosis
-            .findings
-            .iter()
+            .causes_first(&self.look.facts)
+            .into_iter()
             // The error of the run has the broken links.
             .filter(|finding| finding.level > Level::Info && finding.id != "N1");
         findings.for_each(|finding| self.ui.paragraph(&self.ui.styles().finding(finding, 8)));

@@ -2,6 +2,7 @@
 
 use std::{io::Read as _, time::Duration};
 
+use clap::builder::NonEmptyStringValueParser;
 use upkeep::{Error, Result, args::DryRun};
 
 use super::{Wanted, second};
@@ -16,7 +17,7 @@ pub const COMMANDS: [(&str, &str, &[&str]); 10] = [
     (
         "recover",
         "[--from=MEMBER|FILE]",
-        &["--from", "--powered-off", "--etcdutl", "--renew-certs"],
+        &["--from", "--powered-off", "--etcdutl", "--renew-certs", "--keep-image"],
     ),
     ("move-leader", "[MEMBER]", &[]),
     ("remove", "MEMBER", &[]),
@@ -64,6 +65,10 @@ pub struct OperationArgs {
     #[arg(long, conflicts_with = "from")]
     renew_certs: bool,
 
+    /// With recover: on a full disk, keep images with such a name, where * is any text; can be repeated
+    #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmptyStringValueParser::new())]
+    keep_image: Vec<String>,
+
     /// With add: do not wait for the new member, and do not promote it
     #[arg(long)]
     learner: bool,
@@ -88,6 +93,7 @@ impl OperationArgs {
         Extras {
             renew_certs: self.renew_certs,
             etcdutl: self.etcdutl.clone(),
+            keep_images: self.keep_image.clone(),
         }
     }
 
@@ -113,6 +119,7 @@ impl OperationArgs {
             ("--learner", self.learner),
             ("--etcdutl", self.etcdutl.is_some()),
             ("--renew-certs", self.renew_certs),
+            ("--keep-image", !self.keep_image.is_empty()),
             ("--peer-urls", self.peer_urls.is_some()),
         ];
         if let Some((flag, _)) = given

@@ -1,6 +1,9 @@
 //! The commands of installers other than kubeadm, and of programs that manage the members.
 
-use upkeep::ui::{command, quoted};
+use upkeep::{
+    installer::{Job, KUBESPRAY},
+    ui::{command, quoted},
+};
 
 use super::{Row, host};
 use crate::facts::{Facts, Layout};
@@ -98,8 +101,16 @@ pub fn certificates(layout: Layout) -> String {
             "on that node, as root: 'systemctl stop {0}; {program} certificate rotate --service etcd; systemctl start {0}'",
             installer.unit
         ),
-        _ => "issue a new certificate with the tool that installed etcd".to_owned(),
+        _ => {
+            let hint: &str = "issue a new certificate with the tool that installed etcd";
+            by_playbook(layout, Job::RenewEtcd).map_or_else(|| hint.to_owned(), |how| format!("{hint}; {how}"))
+        }
     }
+}
+
+/// Most units of etcd come from Kubespray. The hint names it, so that other users can ignore it.
+fn by_playbook(layout: Layout, job: Job) -> Option<String> {
+    KUBESPRAY.hint(&[job], "").filter(|_| layout == Layout::Systemd)
 }
 
 /// How to find out why a member does not work. It changes nothing.
@@ -138,7 +149,7 @@ pub fn restore(layout: Layout, name: &str, peer_url: &str, data: Option<&str>) -
         ];
     }
     let data = quoted(data.unwrap_or("/var/lib/etcd"));
-    vec![
+    let by_hand: [String; 3] = [
         format!("1. on all members: 'systemctl stop {unit} && mv -T {data} {data}.old'"),
         format!(
             "2. on the node of {name}, with the snapshot in FILE: 'etcdutl snapshot restore FILE --data-dir={data} --name={name} --initial-cluster={name}={peer_url} --initial-advertise-peer-urls={peer_url} --initial-cluster-token=restored-$(date +%s) --bump-revision=1000000000 --mark-compacted && chown -R --reference={data}.old {data} && systemctl start {unit}'"
@@ -147,5 +158,8 @@ pub fn restore(layout: Layout, name: &str, peer_url: &str, data: Option<&str>) -
             "3. for each other member: '{}'",
             super::own_command(&["add", "NAME", "PEER-URL"])
         ),
-    ]
+    ];
+    let of_installer: Option<String> = by_playbook(layout, Job::RestoreEtcd)
+        .map(|how| format!("{how}, with the lost members in the group broken_etcd; or by hand:"));
+    of_installer.into_iter().chain(by_hand).collect()
 }

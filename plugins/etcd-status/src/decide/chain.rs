@@ -45,10 +45,10 @@ impl From<&Fault> for Broken {
     }
 }
 
-/// Whether L1 or M12 says why the static pod of etcd does not run.
+/// Whether L1 or M12 says why etcd does not run.
 pub fn explains_stopped_etcd(local: &Local) -> bool {
-    let is_moved = |fault: &Fault| fault.link == Link::Etcd && fault.id == "missing-manifest";
-    local.is_stopped() && (local.manifest().is_some() || local.control_plane.fault().is_some_and(is_moved))
+    let is_shown = |fault: &Fault| fault.link == Link::Etcd && (fault.id == "missing-manifest" || local.has_service());
+    local.is_stopped() && (local.manifest().is_some() || local.control_plane.fault().is_some_and(is_shown))
 }
 
 /// The diagnosis of the node, and then the proofs of `recover`. What was not asked counts as broken.

@@ -43,7 +43,7 @@ pub struct Diagnosis {
     pub rows: Vec<Row>,
     /// Endpoints that belong to no member of the list.
     pub other_endpoints: Vec<OtherEndpoint>,
-    /// The broken links of nodes first, then the worst.
+    /// The worst first.
     pub findings: Vec<Finding>,
     /// All alarms, also those of removed members.
     pub alarms: Alarms,
@@ -91,6 +91,16 @@ impl Diagnosis {
         }
     }
 
+    /// The findings for a screen: a broken link is the cause of a stopped member, and of what follows from that.
+    pub(crate) fn causes_first(&self, facts: &Facts) -> Vec<&Finding> {
+        let mut findings: Vec<&Finding> = self.findings.iter().collect();
+        let mut locals = facts.machines.iter().flat_map(|machine| &machine.local);
+        if locals.any(|local| local.control_plane.fault().is_some()) {
+            findings.sort_by_key(|finding| finding.level == Level::Info || !["N1", "L1"].contains(&finding.id));
+        }
+        findings
+    }
+
     /// Keeps the findings of some checks. The verdict stays.
     pub fn filtered(mut self, only: &[String], skip: &[String]) -> Self {
         let names = |ids: &[String], finding: &Finding| ids.iter().any(|id| id == finding.id);
@@ -109,15 +119,6 @@ pub fn decide(facts: &Facts) -> Diagnosis {
     let mut findings = checks::all(facts, &clusters, &rows, verdict);
     // Stable: within a level, findings keep the order of the checks.
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
-    // A broken link is the cause of a stopped member, and of what follows from that.
-    if facts
-        .machines
-        .iter()
-        .flat_map(|machine| &machine.local)
-        .any(|local| local.control_plane.fault().is_some())
-    {
-        findings.sort_by_key(|finding| !["N1", "L1"].contains(&finding.id));
-    }
     Diagnosis {
         verdict,
         margin: rows.margin(),

@@ -6,7 +6,7 @@ use upkeep::{
 };
 use upkeep_etcd::metrics::Alarm;
 
-use super::{Diagnosis, Verdict, advice::Owner};
+use super::{Diagnosis, Finding, Level, Verdict, advice::Owner};
 use crate::facts::{Facts, Layout};
 
 const ACCESS: [&str; 13] = [
@@ -52,9 +52,12 @@ pub fn rejoin_command(node: &str) -> String {
 impl Diagnosis {
     /// The command that helps against the worst findings, if there is one.
     pub fn next(&self, facts: &Facts) -> Option<String> {
-        let has = |ids: &[&str]| self.findings.iter().any(|finding| ids.contains(&finding.id));
+        let is_note = |finding: &&Finding| finding.id == "N1" && finding.level == Level::Info;
+        let problems = || self.findings.iter().filter(|finding| !is_note(finding));
+        let has = |ids: &[&str]| problems().any(|finding| ids.contains(&finding.id));
         let has_alarm = |alarm: Alarm| self.alarms.iter().any(|(_, active)| *active == alarm);
-        let can_repair_nodes = facts.layout() == Layout::Kubeadm && !facts.machines.is_empty();
+        let can_repair_nodes =
+            matches!(facts.layout(), Layout::Kubeadm | Layout::Systemd) && !facts.machines.is_empty();
         let word = match self.verdict {
             Verdict::Split => return None,
             _ if has_alarm(Alarm::Corrupt) || has(&["H1"]) => return None,

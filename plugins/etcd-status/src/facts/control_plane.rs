@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, path::Path};
 use serde_json::Value;
 use upkeep::{
     health::{Diagnosis, Fault, Link},
+    installer::{KUBEADM, KUBERNETES, certificates_folder},
     tls::Shown,
 };
 
@@ -18,7 +19,7 @@ pub const COMPONENTS: [&str; 3] = [API_SERVER, "kube-controller-manager", "kube-
 pub struct Leaf {
     /// As in `kubeadm certs`.
     pub name: &'static str,
-    /// The files of it and of its CA, below `/etc/kubernetes`.
+    /// The files of it and of its CA, for [`ControlPlane::path`].
     pub file: &'static str,
     pub ca: &'static str,
     /// The static pod that reads it only at its start.
@@ -29,6 +30,15 @@ const fn leaf(name: &'static str, file: &'static str, ca: &'static str, holder: 
     Leaf { name, file, ca, holder }
 }
 
+impl Leaf {
+    /// Whether the CA of etcd signs it.
+    pub fn is_of_etcd(&self) -> bool {
+        self.ca == ETCD_CA
+    }
+}
+
+/// In seconds: a certificate that ends within this time needs a renewal.
+pub const SOON: i64 = 30 * 86_400;
 pub const CA: &str = "pki/ca.crt";
 const ETCD_CA: &str = "pki/etcd/ca.crt";
 pub const KUBELET: &str = "kubelet.conf";
@@ -60,6 +70,8 @@ pub struct ControlPlane {
     pub started: BTreeMap<String, i64>,
     /// When the files of [`LEAVES`] were written.
     pub written: BTreeMap<&'static str, i64>,
+    /// Paths without links. Only those that could name the same certificate are read.
+    pub real_paths: BTreeMap<String, String>,
     pub health: Diagnosis,
     /// Why `health` is empty, if its reading has failed.
     pub unexamined: Option<String>,
@@ -87,11 +99,12 @@ impl OtherPod {
     }
 
     /// A pod that mounts `/` or `/etc` does not do so for a certificate.
-    pub fn mounts(&self, leaf: &Leaf) -> bool {
-        let file = Path::new("/etc/kubernetes").join(leaf.file);
-        self.mounts
-            .iter()
-            .any(|mount| mount.starts_with("/etc/kubernetes") && file.starts_with(mount))
+    pub fn mounts(&self, leaf: &Leaf, plane: &ControlPlane) -> bool {
+        // The default folder can be a link to the one in use.
+        let files: [String; 2] = [plane.path(leaf.file), format!("{KUBERNETES}/{}", leaf.file)];
+        let is_narrow = |mount: &&String| mount.starts_with(KUBERNETES) || mount.starts_with(&plane.certificates());
+        let mut mounts = self.mounts.iter().filter(is_narrow);
+        mounts.any(|mount| files.iter().any(|file| Path::new(file).starts_with(mount)))
     }
 }
 
@@ -114,6 +127,25 @@ impl ControlPlane {
     /// A flag in the best manifest of a component.
     pub fn flag(&self, component: &str, name: &str) -> Option<&str> {
         flag(&self.manifests.get(component)?.first()?.command, name)
+    }
+
+    /// `certificatesDir` of kubeadm.
+    pub fn certificates(&self) -> String {
+        certificates_folder(|name| self.flag(API_SERVER, name).map(str::to_owned))
+            .unwrap_or_else(|| KUBEADM.certificates.to_owned())
+    }
+
+    /// Where kubeadm has a file on this node: `admin.conf`, or `pki/ca.crt` for one in its folder of certificates.
+    pub fn path(&self, file: &str) -> String {
+        match file.strip_prefix("pki/") {
+            Some(name) => format!("{}/{name}", self.certificates()),
+            None => format!("{KUBERNETES}/{file}"),
+        }
+    }
+
+    fn is_same_file(&self, one: &str, other: &str) -> bool {
+        let real = |path: &str| self.real_paths.get(path);
+        one == other || real(one).is_some_and(|one| Some(one) == real(other))
     }
 
     /// Whether the kubelet has its manifest.
@@ -157,7 +189,7 @@ impl ControlPlane {
             .filter(|fault| fault.id == "missing-file")
             .and_then(|fault| fault.file.as_deref());
         missing.is_some_and(|file| {
-            file.replace(".key", ".crt").strip_prefix("/etc/kubernetes/") == Some(leaf.file)
+            self.is_same_file(&file.replace(".key", ".crt"), &self.path(leaf.file))
                 || (leaf.name == KUBELET && file == "/var/lib/kubelet/pki/kubelet-client-current.pem")
         })
     }
@@ -168,9 +200,38 @@ impl ControlPlane {
 }
 
 impl Local {
-    /// `file` is below `/etc/kubernetes`. For a kubeconfig, that of its user.
+    /// `file` is one for [`ControlPlane::path`]. For a kubeconfig, that of its user.
     pub(crate) fn certificate(&self, file: &str) -> Option<&Shown> {
-        self.certificates.get(&format!("/etc/kubernetes/{file}"))?.first()
+        self.certificates.get(&self.control_plane.path(file))?.first()
+    }
+
+    /// The file that a flag of etcd or of the API server names for this purpose.
+    pub(crate) fn file_in_use(&self, leaf: &Leaf) -> Option<&str> {
+        let of_api_server = |name: &str| self.control_plane.flag(API_SERVER, name);
+        match leaf.name {
+            "etcd-peer" => self.flag("peer-cert-file"),
+            "etcd-server" => self.flag("cert-file"),
+            "apiserver-etcd-client" => of_api_server("etcd-certfile"),
+            "apiserver" => of_api_server("tls-cert-file"),
+            "apiserver-kubelet-client" => of_api_server("kubelet-client-certificate"),
+            "front-proxy-client" => of_api_server("proxy-client-cert-file"),
+            _ => None,
+        }
+    }
+
+    /// The same, if it is not the file that kubeadm issues.
+    pub(crate) fn foreign_file(&self, leaf: &Leaf) -> Option<&str> {
+        let plane: &ControlPlane = &self.control_plane;
+        self.file_in_use(leaf)
+            .filter(|file| !plane.is_same_file(file, &plane.path(leaf.file)))
+    }
+
+    /// The certificate in the foreign file, else that of kubeadm.
+    pub(crate) fn certificate_in_use(&self, leaf: &Leaf) -> Option<&Shown> {
+        match self.foreign_file(leaf) {
+            Some(file) => self.certificates.get(file)?.first(),
+            None => self.certificate(leaf.file),
+        }
     }
 
     /// Whether kubeadm has made it a control plane node. One of its files can be lost.

@@ -1,6 +1,7 @@
 //! How etcd was installed, and where each installer keeps its files.
 
 use serde::Serialize;
+use upkeep::installer::ETCD_SERVICE;
 
 use super::{Facts, Sample};
 
@@ -61,10 +62,10 @@ pub const INSTALLERS: [Installer; 3] = [
     },
     Installer {
         layout: Layout::Systemd,
-        mark: "/etc/ssl/etcd/ssl/",
-        config: "/etc/etcd.env",
-        settings: "/etc/etcd.env",
-        unit: "etcd",
+        mark: ETCD_SERVICE.certificates,
+        config: ETCD_SERVICE.settings,
+        settings: ETCD_SERVICE.settings,
+        unit: ETCD_SERVICE.unit,
     },
 ];
 

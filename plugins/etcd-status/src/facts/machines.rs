@@ -13,7 +13,7 @@ use super::{
 /// How many nodes SSH connects to, besides those of `--ssh-host`.
 pub const MAX_NODES: usize = 16;
 /// The folder from which the kubelet starts static pods.
-pub const MANIFESTS: &str = "/etc/kubernetes/manifests";
+pub const MANIFESTS: &str = upkeep::installer::MANIFESTS;
 /// Where kubeadm keeps old manifests during an upgrade.
 const BACKUPS: &str = "/etc/kubernetes/tmp/";
 /// The default of `--data-dir` in kubeadm.
@@ -63,6 +63,8 @@ pub struct Local {
     /// The installer whose service or folders it has, other than kubeadm.
     pub(crate) installer: Layout,
     pub(crate) control_plane: ControlPlane,
+    /// Whether systemd has loaded a unit of etcd.
+    pub(crate) has_unit: bool,
 }
 
 /// A static pod manifest of etcd.
@@ -171,6 +173,11 @@ impl Local {
                 .control_plane
                 .flag(API_SERVER, "etcd-servers")
                 .is_some_and(|urls| !["https://127.0.0.1:2379", "https://[::1]:2379"].contains(&urls))
+    }
+
+    /// Whether systemd starts its member. Beside any manifest of etcd, a unit can be a leftover with the same data directory.
+    pub(crate) fn has_service(&self) -> bool {
+        self.has_unit && self.layout() == Layout::Systemd && self.manifests.is_empty()
     }
 
     /// By the error with which etcd has ended. A full disk or a wrong flag leaves the data sound.

@@ -19,21 +19,18 @@ impl Planner<'_> {
             .filter_map(|leaf| self.due(node, leaf, renews))
             .collect();
         for ca in BTreeSet::from_iter(due.iter().map(|one| one.leaf.ca)) {
-            let key: String = format!("/etc/kubernetes/{}.key", ca.trim_end_matches(".crt"));
-            let why: &str = match (node.local.certificate(ca), key.rsplit_once('/')) {
-                (None, _) => "is missing",
-                (Some(ca), _) if ca.not_after < self.cluster.now.as_second() => "has expired",
-                (_, Some((folder, name))) if node.has_file(folder, name) => continue,
-                _ => "is external: the node lacks its key",
+            let Some(why) = self.defect_of_ca(node, ca) else {
+                continue;
             };
             let names: Vec<&str> = due
                 .extract_if(.., |one| one.leaf.ca == ca)
                 .map(|one| one.leaf.name)
                 .collect();
             self.plan.left.push(format!(
-                "cannot issue {} on node {}: the CA /etc/kubernetes/{ca} {why}",
+                "cannot issue {} on node {}: the CA {} {why}",
                 names.join(", "),
-                node.name
+                node.name,
+                node.local.control_plane.path(ca)
             ));
         }
         if !due.is_empty() {
@@ -41,7 +38,18 @@ impl Planner<'_> {
         }
     }
 
-    fn has_issued(&self, node: &Node, name: &str) -> bool {
+    /// Why the CA in this file cannot sign.
+    pub fn defect_of_ca(&self, node: &Node, ca: &str) -> Option<&'static str> {
+        let key: String = node.local.control_plane.path(&ca.replace(".crt", ".key"));
+        match (node.local.certificate(ca), key.rsplit_once('/')) {
+            (None, _) => Some("is missing"),
+            (Some(ca), _) if ca.not_after < self.cluster.now.as_second() => Some("has expired"),
+            (_, Some((folder, name))) if node.has_file(folder, name) => None,
+            _ => Some("is external: the node lacks its key"),
+        }
+    }
+
+    pub fn has_issued(&self, node: &Node, name: &str) -> bool {
         self.tasks(node)
             .iter()
             .any(|task| matches!(task, Task::Issue(all) if all.iter().any(|one| one.leaf.name == name)))
@@ -74,21 +82,20 @@ impl Planner<'_> {
                 .filter_map(host)
                 .collect()
         };
-        let (file, mut hosts): (Option<&str>, BTreeSet<String>) = match leaf.name {
-            "etcd-peer" => (
-                Some(node.flag("peer-cert-file")?),
-                hosts_of("initial-advertise-peer-urls"),
-            ),
-            "etcd-server" => (Some(node.flag("cert-file")?), hosts_of("advertise-client-urls")),
-            "apiserver" => (
-                plane.flag(API_SERVER, "tls-cert-file"),
-                plane
-                    .flag(API_SERVER, "advertise-address")
-                    .map(str::to_owned)
-                    .into_iter()
-                    .collect(),
-            ),
-            _ => (None, BTreeSet::new()),
+        if node.local.foreign_file(leaf).is_some() {
+            return None;
+        }
+        let mut hosts: BTreeSet<String> = match leaf.name {
+            "etcd-peer" => node
+                .flag("peer-cert-file")
+                .map(|_| hosts_of("initial-advertise-peer-urls"))?,
+            "etcd-server" => node.flag("cert-file").map(|_| hosts_of("advertise-client-urls"))?,
+            "apiserver" => plane
+                .flag(API_SERVER, "advertise-address")
+                .map(str::to_owned)
+                .into_iter()
+                .collect(),
+            _ => BTreeSet::new(),
         };
         let Some(certificate) = node.local.certificate(leaf.file) else {
             hosts.extend(host(&plane.endpoint).filter(|_| leaf.name == "apiserver"));
@@ -105,7 +112,6 @@ impl Planner<'_> {
         };
         let missing: Option<String> = hosts.iter().find(|host| !certificate.is_for(host)).cloned();
         let why: String = match &missing {
-            _ if file.is_some_and(|file| file.strip_prefix("/etc/kubernetes/") != Some(leaf.file)) => return None,
             Some(host) => format!("not valid for {host}"),
             None if certificate.not_after < self.cluster.now.as_second() => "expired".to_owned(),
             None if plane.lacks(leaf) => "its key is missing".to_owned(),

@@ -9,7 +9,7 @@ use upkeep_etcd::{Id, Member, Version, metrics::Alarm, quorum::Margin};
 use super::refusal;
 use crate::{
     advisories,
-    decide::{Diagnosis, Row, State, Verdict, advice::Owner, host, own_command},
+    decide::{Diagnosis, Level, Row, State, Verdict, advice::Owner, host, own_command},
     facts::{Databases, Facts, Layout, Local, MANIFESTS, Manifest, flag},
 };
 
@@ -24,6 +24,8 @@ pub struct Cluster {
     pub nodes: Vec<Node>,
     /// The names and addresses of machines that answered SSH, even if only to refuse the login.
     pub switched_on: Vec<(String, String)>,
+    /// The names and addresses of machines that SSH has tried, and has not read.
+    pub unread: Vec<(String, String)>,
     /// The addresses of all known nodes.
     pub addresses: BTreeMap<String, String>,
     pub alarms: BTreeSet<Alarm>,
@@ -118,6 +120,10 @@ impl Cluster {
             switched_on: switched_on
                 .map(|machine| (machine.node.clone(), machine.address.clone()))
                 .collect(),
+            unread: machines()
+                .filter(|machine| machine.local.is_err())
+                .map(|machine| (machine.node.clone(), machine.address.clone()))
+                .collect(),
             addresses: machines()
                 .map(|machine| (machine.node.clone(), machine.address.clone()))
                 .chain(listed)
@@ -130,9 +136,9 @@ impl Cluster {
             clients: Clients::default(),
             databases: Databases::new(),
             causes: diagnosis
-                .findings
-                .iter()
-                .filter(|finding| ["N1", "L1", "M12", "C5"].contains(&finding.id))
+                .causes_first(facts)
+                .into_iter()
+                .filter(|finding| finding.level > Level::Info && ["N1", "L1", "M12", "C5"].contains(&finding.id))
                 .map(|finding| (finding.evidence.clone(), finding.hint.clone().unwrap_or_default()))
                 .collect(),
             is_lost: diagnosis.verdict == Verdict::Lost,
@@ -178,6 +184,11 @@ impl Cluster {
 
     pub fn control_plane(&self) -> impl Iterator<Item = &Node> {
         self.nodes.iter().filter(|node| node.local.is_control_plane())
+    }
+
+    /// Its node can be slow, and its data sound.
+    pub fn is_unread(&self, peer: &Peer) -> bool {
+        peer.is_on_any(&self.unread)
     }
 
     /// `cp2, cp3`.
@@ -301,6 +312,14 @@ impl Peer {
             .peer_urls
             .iter()
             .any(|url| host(url).as_deref() == Some(address))
+    }
+
+    /// `machines` have a name and an address.
+    pub fn is_on_any(&self, machines: &[(String, String)]) -> bool {
+        let is_here = |(node, address): &(String, String)| {
+            *node == self.name || self.node.as_ref() == Some(node) || self.has_host(address)
+        };
+        machines.iter().any(is_here)
     }
 
     /// The release that fixes a known bug, if the member has that bug.

@@ -160,7 +160,7 @@ impl Planner<'_> {
             self.plan.steps.is_empty() && (self.history.steps.is_empty() || self.history.elapsed > PROMPTLY);
         // After an outage of its member, it pauses for up to two minutes before it connects again.
         let misses_etcd: bool = has_waited
-            && self.cluster.is_stacked
+            && (self.cluster.is_stacked || node.local.has_service())
             && plane
                 .started
                 .get(COMPONENTS[0])

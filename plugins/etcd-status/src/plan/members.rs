@@ -210,7 +210,7 @@ impl Planner<'_> {
                 silent.name
             ));
             return Err(match silent.life {
-                Life::Failed => error.hint(format!(
+                Life::Failed if !self.cluster.is_unread(silent) => error.hint(format!(
                     "start it; if it is lost for good, first run '{}'",
                     own_command(&["remove", &silent.name])
                 )),

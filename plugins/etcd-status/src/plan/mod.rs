@@ -11,9 +11,11 @@ mod goal;
 mod manifests;
 mod members;
 mod recover;
+mod renewal;
 mod restarts;
 mod restore;
 mod result;
+mod service;
 mod space;
 mod step;
 mod survivors;
@@ -106,13 +108,7 @@ impl Planner<'_> {
     }
 
     fn wait(&mut self, member: &str, until: &'static str) {
-        self.push(
-            member,
-            Action::Wait {
-                until,
-                hints: Vec::new(),
-            },
-        );
+        self.plan.steps.push(Step::wait(member, until));
     }
 
     /// Those that this run has made or planned on a node.

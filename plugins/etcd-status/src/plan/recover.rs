@@ -14,7 +14,7 @@ use super::{
 use crate::{decide::own_command, facts::RESTORE};
 
 /// A kubelet reads its manifests every 20 s. So a member can be about to start, because of an earlier run.
-const STARTING: Duration = Duration::from_secs(45);
+pub const STARTING: Duration = Duration::from_secs(45);
 /// The longest pause of a kubelet before a start. It applies unless the log shows that etcd has crashed.
 const BACK_OFF: Duration = Duration::from_secs(300);
 
@@ -54,6 +54,9 @@ impl Planner<'_> {
             );
         }
         self.repair_nodes(renews);
+        if renews {
+            self.name_unrenewed();
+        }
         if self.cluster.margin().has_quorum() && self.cluster.has_list {
             self.remove_unstarted()?;
             if self.cluster.alarms.contains(&Alarm::NoSpace) {
@@ -107,7 +110,7 @@ impl Planner<'_> {
         ) {
             self.repair(&node, renews);
         }
-        let mut starting: Vec<String> = Vec::new();
+        let mut starting: Vec<String> = self.start_services();
         for node in self.cluster.kubeadm_nodes().cloned().collect::<Vec<Node>>() {
             let peer = node.peer_url().and_then(|url| self.cluster.at(url));
             let peer = peer
@@ -210,7 +213,7 @@ impl Planner<'_> {
         for peer in self
             .cluster
             .voters()
-            .filter(|peer| peer.life == Life::Failed && self.cluster.owner.is_none())
+            .filter(|peer| peer.life == Life::Failed && self.cluster.owner.is_none() && !self.cluster.is_unread(peer))
         {
             let command = own_command(&["replace", &peer.name, &peer.name]);
             self.plan.notes.push(format!(

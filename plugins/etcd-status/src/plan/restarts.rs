@@ -18,7 +18,9 @@ pub fn with_old_certificates(local: &Local, tasks: &[&Task]) -> Vec<String> {
     let others = local.control_plane.static_pods().filter_map(|pod| {
         let name: String = format!("{}-{}", pod.name, local.kubelet_name()?);
         // The kubeconfig of the kubelet only names a certificate, which clients load again.
-        let mut mounted = LEAVES.iter().filter(|leaf| leaf.name != KUBELET && pod.mounts(leaf));
+        let mut mounted = LEAVES
+            .iter()
+            .filter(|leaf| leaf.name != KUBELET && pod.mounts(leaf, &local.control_plane));
         mounted.any(|leaf| is_stale(&name, leaf)).then_some(name)
     });
     components.map(str::to_owned).chain(others).collect()

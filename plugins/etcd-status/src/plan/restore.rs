@@ -38,7 +38,10 @@ impl Restoring {
             Source::Database(members) => (None, members),
         };
         if cluster.layout != Layout::Kubeadm || cluster.nodes.is_empty() {
-            let error = Error::refused("a restore needs root on the nodes of a kubeadm cluster");
+            let error = Error::refused(match cluster.layout {
+                Layout::Systemd => "a restore needs the static pods of kubeadm, and systemd runs this etcd",
+                _ => "a restore needs root on the nodes of a kubeadm cluster",
+            });
             let error = cluster
                 .access
                 .iter()
@@ -273,12 +276,7 @@ fn prove_stoppable(
     let mut urls: Vec<String> = Vec::new();
     for peer in old {
         let name = &peer.name;
-        let is_on = peer.answers
-            || peer.works()
-            || cluster
-                .switched_on
-                .iter()
-                .any(|(node, address)| node == name || peer.has_host(address));
+        let is_on = peer.answers || peer.works() || peer.is_on_any(&cluster.switched_on);
         match (cluster.node_of(peer), powered_off.iter().any(|word| is_named(peer, word))) {
 (_, true) if is_on => return Err(Error::refused(format!("{name} is not powered off: its machine answers")).hint("remove it from --powered-off, and give SSH access to it")),
 (_, true) => warnings.push(format!("before you connect the machine of {name} again, move its etcd data aside: old members can form a second cluster")),

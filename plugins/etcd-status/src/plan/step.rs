@@ -57,6 +57,8 @@ pub enum Task {
     /// Moves these files into the folder of the kubelet.
     PutBack(Vec<String>),
     StartKubelet,
+    /// Starts the unit of etcd.
+    StartService,
     /// One that all plugins share. The start of a kubelet is none, because it also concerns etcd.
     Repair(Repair),
     Issue(Vec<Issued>),
@@ -109,6 +111,7 @@ impl Task {
             Self::StartKubelet | Self::Restart(_) | Self::Stop | Self::Start { .. } => true,
             Self::Issue(all) => all.iter().any(|one| one.leaf.name == KUBELET),
             Self::PutBack(_)
+            | Self::StartService
             | Self::Repair(_)
             | Self::RestartWatchers
             | Self::UploadTool(_)
@@ -121,6 +124,20 @@ impl Task {
 }
 
 impl Step {
+    /// `until` follows the name: `has started`.
+    pub fn wait(member: &str, until: &'static str) -> Self {
+        Self {
+            member: member.to_owned(),
+            action: Action::Wait {
+                until,
+                hints: Vec::new(),
+            },
+            after: None,
+            risk: None,
+            restarts_api_server: false,
+        }
+    }
+
     /// The name in documents.
     pub fn kind(&self) -> &'static str {
         match &self.action {
@@ -137,6 +154,7 @@ impl Step {
             Action::Wait { .. } => "wait",
             Action::OnNode(Task::PutBack(_)) => "move-manifests",
             Action::OnNode(Task::StartKubelet) => "start-kubelet",
+            Action::OnNode(Task::StartService) => "start-etcd",
             Action::OnNode(Task::Issue { .. }) => "issue-certificate",
             Action::OnNode(Task::Repair(Repair::Start(_))) => "start-runtime",
             Action::OnNode(Task::Repair(repair)) => repair.name(),

@@ -55,6 +55,16 @@ impl Cluster {
                 })
                 .hint("enough members have their data, so do not restore: correct the cause, and re-run");
         }
+        let mut switched_on = self.unread.iter().filter(|machine| self.switched_on.contains(machine));
+        if let Some((node, _)) = switched_on.next() {
+            let error: Error = self
+                .access
+                .iter()
+                .fold(error, |error, (why, hint)| error.caused_by(why).hint(hint));
+            return error.hint(format!(
+                "do not restore: node {node} answers, and its data are unread; make SSH work there, and re-run"
+            ));
+        }
         let ranked = self.ranked();
         error = copies::lines(self).into_iter().fold(error, Error::caused_by);
         let silent: Vec<&Peer> = self.voters().filter(|peer| !peer.answers).collect();
@@ -122,11 +132,13 @@ impl Cluster {
     }
 
     pub fn node_of(&self, peer: &Peer) -> Option<&Node> {
-        self.nodes
-            .iter()
-            .find(|node| match node.local.flag("initial-advertise-peer-urls") {
-                Some(url) => peer.has_url(url),
-                None => peer.has_host(&node.address),
-            })
+        self.nodes.iter().find(|node| self.runs_on(peer, node))
+    }
+
+    pub fn runs_on(&self, peer: &Peer, node: &Node) -> bool {
+        match node.local.flag("initial-advertise-peer-urls") {
+            Some(url) => peer.has_url(url),
+            None => peer.has_host(&node.address),
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Plans against the model of `what-if`, which knows the true state of each member.
 
 mod recover;
+mod renewal;
 
 use proptest::prelude::*;
 use upkeep_etcd::{

@@ -74,6 +74,7 @@ fn task_words(task: &Task) -> (String, String) {
             )
         }
         Task::StartKubelet => both("start the kubelet", "kubelet started"),
+        Task::StartService => both("start the unit etcd", "etcd started"),
         Task::Repair(repair) => (repair.planned(), repair.result()),
         Task::Issue(all) => {
             let group = |alike: &[Issued]| {

@@ -49,8 +49,8 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
     if !diagnosis.findings.is_empty() {
         ui.data("");
         diagnosis
-            .findings
-            .iter()
+            .causes_first(facts)
+            .into_iter()
             .for_each(|finding| ui.prose(&styles.finding(finding, 8)));
     }
 

@@ -102,6 +102,14 @@ impl<'a> Context<'a> {
         by_pod.or_else(by_address).or_else(by_name)
     }
 
+    /// Whether SSH has tried the node of a member, and has not read it. It can be slow, and its data sound.
+    pub fn is_unread(&self, row: &Row) -> bool {
+        let unread = self.facts.machines.iter().filter(|machine| machine.local.is_err());
+        unread
+            .filter_map(|machine| self.member_on(machine))
+            .any(|member| member.member.id == row.member.id)
+    }
+
     /// Whether the list of any member has one on this node. A hostile member could leave it out.
     pub fn is_listed(&self, machine: &Machine) -> bool {
         let lists = self.facts.samples.iter().filter_map(Sample::local_list);

@@ -26,6 +26,8 @@ pub fn broken_links(context: &Context<'_>, findings: &mut Vec<Finding>) {
             level: Level::Warn,
             ..fault.finding("N1", node)
         }));
+        let notes = plane.health.notes.iter();
+        findings.extend(notes.map(|note| Finding::new("N1", Level::Info, format!("node {node}: {note}"))));
         let unread: Option<&str> = plane.health.unread.filter(|_| local.kubelet == "active");
         if let Some(why) = plane.unexamined.as_deref().or(unread) {
             let evidence: String = format!("cannot examine the kubelet and the static pods of node {node}: {why}");

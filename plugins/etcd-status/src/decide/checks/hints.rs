@@ -57,14 +57,7 @@ impl Context<'_> {
 
     /// How to get new certificates. `is_broken`: they have expired, or lack the names of their node.
     pub fn issue(&self, is_broken: bool) -> String {
-        self.for_certificates(format!(
-            "run '{}'",
-            ssh_command(if is_broken {
-                &["recover"]
-            } else {
-                &["recover", "--renew-certs"]
-            })
-        ))
+        self.for_certificates(by_recover(is_broken))
     }
 
     /// The command that saves the data of a member. The etcd pod cannot send a file.
@@ -88,6 +81,16 @@ impl Context<'_> {
             .installer()
             .map_or(manifest, |installer| installer.settings)
     }
+}
+
+/// The hint of [`Context::issue`] for certificates of kubeadm.
+pub fn by_recover(is_broken: bool) -> String {
+    let words: &[&str] = if is_broken {
+        &["recover"]
+    } else {
+        &["recover", "--renew-certs"]
+    };
+    format!("run '{}'", ssh_command(words))
 }
 
 pub fn take_no_sides(context: &Context<'_>, findings: &mut [Finding]) {

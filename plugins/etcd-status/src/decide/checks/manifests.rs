@@ -1,6 +1,9 @@
 //! M12, M13, and M3 and M4 by SSH: nodes on which the kubelet cannot start etcd, because its manifest is missing.
 
-use upkeep::ui::command;
+use upkeep::{
+    health::{Fault, Link},
+    ui::command,
+};
 
 use super::{
     super::{
@@ -22,15 +25,15 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for (machine, local) in context.stopped().filter(|(_, local)| local.manifest().is_none()) {
         let node = &machine.node;
         if local.layout().installer().is_some() {
-            let (evidence, hint) = with_disk(
-                context,
-                machine,
-                local,
-                (
+            let is_cause = |fault: &&Fault| fault.link == Link::Etcd && fault.id != "stopped";
+            let reason: (String, String) = match local.control_plane.fault().filter(is_cause) {
+                Some(fault) => (format!("node {node}: {}", fault.text()), fault.hint.clone()),
+                None => (
                     format!("etcd does not run on node {node}"),
                     advice::start(local.layout(), node),
                 ),
-            );
+            };
+            let (evidence, hint) = with_disk(context, machine, local, reason);
             findings.push(Finding::new("L1", context.level_of_stopped(), evidence).hint(hint));
             continue;
         }

@@ -6,20 +6,20 @@ use upkeep::{tls::Shown, ui::list};
 
 use super::{
     super::{
+        advice,
         finding::{Finding, Level},
         rows::host,
     },
     Context,
     certificates::date,
+    hints::by_recover,
 };
 use crate::facts::{
     Local,
-    control_plane::{KUBELET, LEAVES},
+    control_plane::{KUBELET, LEAVES, SOON},
 };
 
 const FOLDER: &str = "/etc/kubernetes/pki/etcd";
-/// In seconds.
-const SOON: i64 = 30 * 86_400;
 
 /// The certificates in a file that a flag names.
 fn file<'a>(local: &'a Local, flag: &str, usual: &str) -> &'a [Shown] {
@@ -33,44 +33,54 @@ fn peer(local: &Local) -> Option<&Shown> {
     file(local, "peer-cert-file", "peer.crt").first()
 }
 
+/// Who can issue a certificate again.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Issuer {
+    Kubeadm,
+    /// The tool that has installed etcd.
+    OfEtcd,
+    /// The site has put its own file in place of that of kubeadm.
+    Site,
+    /// It is a CA.
+    Nobody,
+}
+
+/// The certificates of a control plane node, with their names.
+fn in_use(local: &Local) -> impl Iterator<Item = (Issuer, &'static str, &Shown)> {
+    let leaves = LEAVES.iter().filter_map(|leaf| {
+        let issuer: Issuer = match local.foreign_file(leaf) {
+            None => Issuer::Kubeadm,
+            Some(_) if leaf.is_of_etcd() => Issuer::OfEtcd,
+            Some(_) => Issuer::Site,
+        };
+        Some((issuer, leaf.name, local.certificate_in_use(leaf)?))
+    });
+    let authorities = LEAVES
+        .iter()
+        .filter_map(|leaf| Some((Issuer::Nobody, leaf.ca, local.certificate(leaf.ca)?)));
+    leaves.chain(authorities)
+}
+
 /// C1 and C2: certificates of kubeadm that have expired, or soon will. Open connections continue until a restart.
 pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let now = context.facts.began.as_second();
     type Due<'a> = (i64, &'a str, &'a str);
-    let mut of: BTreeMap<(bool, bool), Vec<Due<'_>>> = BTreeMap::new();
+    let mut of: BTreeMap<(Issuer, bool), Vec<Due<'_>>> = BTreeMap::new();
     for (machine, local) in context.read() {
-        let leaves = LEAVES.iter().map(|leaf| {
-            (
-                false,
-                leaf.name,
-                if leaf.name == "etcd-peer" {
-                    peer(local)
-                } else {
-                    local.certificate(leaf.file)
-                },
-            )
-        });
-        for (is_ca, name, certificate) in
-            leaves.chain(LEAVES.iter().map(|leaf| (true, leaf.ca, local.certificate(leaf.ca))))
-        {
+        for (issuer, name, own) in in_use(local) {
             // A kubelet renews its own before the last tenth of its life.
-            let is_due = |own: &&Shown| {
-                own.not_after
-                    < now
-                        + if name == KUBELET {
-                            SOON.min((own.not_after - own.not_before).max(0) / 10)
-                        } else {
-                            SOON
-                        }
+            let margin: i64 = match name {
+                KUBELET => SOON.min((own.not_after - own.not_before).max(0) / 10),
+                _ => SOON,
             };
-            if let Some(own) = certificate.filter(is_due) {
-                of.entry((is_ca, own.not_after < now))
+            if own.not_after < now + margin {
+                of.entry((issuer, own.not_after < now))
                     .or_default()
                     .push((own.not_after, name, &machine.node));
             }
         }
     }
-    for ((is_ca, has_expired), all) in of {
+    for ((issuer, has_expired), all) in of {
         let (names, nodes): (BTreeSet<&str>, BTreeSet<&str>) = all.iter().map(|(_, name, node)| (*name, *node)).unzip();
         let verb: &str = if has_expired { "have expired" } else { "expire" };
         let first: String = date(all.iter().map(|(end, ..)| *end).min().unwrap_or_default());
@@ -79,11 +89,14 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
             list(nodes, 7),
             list(names, LEAVES.len())
         );
-        let hint = if is_ca {
-            "no command replaces a CA: follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/"
-                .to_owned()
-        } else {
-            context.issue(has_expired)
+        let hint: String = match issuer {
+            Issuer::Kubeadm => by_recover(has_expired),
+            Issuer::OfEtcd => advice::certificates(context.facts.layout()),
+            Issuer::Site => "renew the files in the flags of the API server with the tool that has issued them".to_owned(),
+            Issuer::Nobody => {
+                "no command replaces a CA: follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/"
+                    .to_owned()
+            }
         };
         let finding: Finding = match has_expired {
             true => Finding::new("C1", Level::Warn, evidence),

@@ -106,6 +106,10 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let down: Vec<&Row> = failed.into_iter().filter(|row| !has_own_hint(row)).collect();
     findings.push(match down.as_slice() {
         [] => finding,
+        rows if rows.iter().any(|row| context.is_unread(row)) => finding.hint(format!(
+            "keep {} while its node is unread, and follow the hint of W4; for a machine that is lost for good, see 'kubectl etcd-status explain Q2'",
+            names(rows.iter().copied())
+        )),
         rows => {
             let id = match rows {
                 [one] => context.id_to_remove(one),

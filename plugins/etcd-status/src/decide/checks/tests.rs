@@ -3,6 +3,10 @@
 pub mod nodes;
 pub mod three;
 
+use upkeep::{
+    health::{self, Reading, View},
+    ssh::{Evidence, HostError},
+};
 use upkeep_etcd::{Id, Member, Version, client::Fault, vars::Vars};
 
 use self::{
@@ -11,7 +15,7 @@ use self::{
 };
 use crate::{
     decide::{Level, Verdict},
-    facts::Disk,
+    facts::{Disk, Local, Sample, Via},
 };
 
 const NOW: Version = Version::new(6, 16);
@@ -19,6 +23,50 @@ const NOW: Version = Version::new(6, 16);
 #[test]
 fn nothing_is_found_where_all_is_well() {
     assert_eq!(Three::of(NOW).diagnose().findings, []);
+}
+
+#[test]
+fn an_unread_node_keeps_its_member() {
+    let mut three = Three::default();
+    let mut refused = Sample::new("10.0.0.3:2379".to_owned(), Via::Flag);
+    refused.status = Some(Err(Fault::ConnectionRefused));
+    *three.sample(3) = refused;
+    three.facts.machines = vec![machine(3, Err(HostError::TimedOut(Evidence::default())))];
+    let hints: Vec<String> = three
+        .diagnose()
+        .findings
+        .into_iter()
+        .filter_map(|one| one.hint)
+        .collect();
+    assert!(
+        hints[0].starts_with("keep cp3") && !hints.concat().contains("remove"),
+        "{hints:?}"
+    );
+}
+
+/// Programs take the first finding for the worst one.
+#[test]
+fn only_a_screen_has_the_cause_before_a_worse_finding() {
+    let recorded: String = std::fs::read_to_string("../../tests/fuzz/inputs/health/invalid-setting.json").unwrap();
+    let (own, others): (Reading, Vec<Reading>) = serde_json::from_str(&recorded).unwrap();
+    let mut broken: Local = local(3);
+    broken
+        .manifests
+        .push(nodes::manifest("/etc/kubernetes/manifests/etcd.yaml"));
+    broken.control_plane.health = health::Diagnosis::of(&own, &others, &View::default());
+    let mut three = Three::default();
+    three.stop(3);
+    three.change(3, |member| member.name.clear());
+    three.facts.machines = vec![machine(3, Ok(broken))];
+    let facts = crate::facts::Facts {
+        machines: three.facts.machines.clone(),
+        ..Default::default()
+    };
+    let diagnosis = three.diagnose();
+    assert!(diagnosis.findings.is_sorted_by(|one, next| one.level >= next.level));
+    assert_eq!(diagnosis.findings[0].level, Level::Crit);
+    let first = diagnosis.causes_first(&facts)[0];
+    assert_eq!((first.id, first.level), ("L1", Level::Warn));
 }
 
 /// Its metrics answer from memory and call it leader; whatever needs the disk times out.

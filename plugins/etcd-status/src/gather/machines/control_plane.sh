@@ -1,5 +1,12 @@
 # Functions of read.sh for what a node runs besides etcd. They print no key.
 
+# The owner of this folder can make the kubelet run anything as root. Kubespray gives it to the user kube.
+keeper=$(stat -Lc %u /etc/kubernetes 2>/dev/null) || keeper=0
+
+is_trusted() { # paths
+	owners=$(stat -c %u -- "$@" 2>/dev/null) && ! echo "$owners" | grep -qvxE "0|$keeper"
+}
+
 started() { # name, process
 	start=$(sed 's/.*) //' "/proc/${2:-0}/stat" | cut -d ' ' -f 20 | grep -xE '[0-9]+') || return
 	start=$(($(sed -n 's/^btime //p' /proc/stat) + start / 100))
@@ -13,18 +20,18 @@ arrival() { # file
 	echo "$own"
 }
 
-# Where people put manifests to stop their pods. Only root may have written them and their folders.
+# Where people put manifests to stop their pods. Other users must not have written them or their folders.
 copies() { # name
 	for folder in /etc/kubernetes /etc/kubernetes/* /etc/kubernetes/*/* /root /root/* /root/*/manifests /tmp /tmp/manifests*; do
 		path=$folder/$1.yaml
-		[ -f "$path" ] && [ "$(stat -c %u -- "$path" "$folder" "$folder/.." | sort -u)" = 0 ] || continue
+		[ -f "$path" ] && is_trusted "$path" "$folder" "$folder/.." || continue
 		section file "$(arrival "$path") $path" "$(tail -c 32768 -- "$path")"
 	done
 }
 
 # Manifests of other pods in the same places, with the time of their last move; and when such static pods have started.
 other_pods() {
-	find /etc/kubernetes/ /root /tmp -maxdepth 2 \( ! -user 0 -o -name '.*' -o -name "*$newline*" \) -prune -o -type f -size -32k \
+	find /etc/kubernetes/ /root /tmp -maxdepth 2 \( ! -user 0 ! -user "$keeper" -o -name '.*' -o -name "*$newline*" \) -prune -o -type f -size -32k \
 		\( -name '*.y*ml' -o -name '*.json' \) -exec grep -lE '^(kind| *"kind"): *"?Pod"?,? *$' {} + |
 		grep -vE '/(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)[^/]*$' | head -n 40 |
 		while read -r path; do section pod "$(stat -c %Z -- "$path") $path" "$(cat -- "$path")"; done
@@ -46,7 +53,10 @@ installer() {
 		[ ! -d /var/lib/rancher/$name/server/db/etcd ] || section installer $name ''
 	done
 	for path in /etc/systemd/system/etcd.service /etc/systemd/system/*.wants/etcd.service; do
-		[ ! -f "$path" ] || section installer systemd ''
+		[ -f "$path" ] || continue
+		section installer systemd ''
+		section service '' "$(systemctl show -p LoadState -p ExecStart -p Environment -p EnvironmentFiles etcd)"
+		break
 	done
 }
 

@@ -37,7 +37,7 @@ pub struct Reached {
     handshakes: Option<Handshakes>,
 }
 
-/// Reads a node. `limit` is for the login and the script together.
+/// Reads a node. `limit` is for the login, and for each pause of the script.
 pub async fn look(host: Host, limit: Duration) -> Reached {
     let (local, handshakes) = match read(&host, limit).await {
         Ok((local, handshakes)) => (Ok(local), handshakes),
@@ -75,17 +75,15 @@ async fn read(host: &Host, limit: Duration) -> Result<(Local, Option<Handshakes>
     }
     let mut local = raw.local(host.node(), host.address(), times);
     let mut asked: Vec<String> = Vec::new();
-    // A configuration file can name more files. Without these, the rest is still useful.
+    // A configuration file can name more files. Unread ones would look like missing ones.
     for _ in 0..2 {
         let missing: Vec<String> = raw
             .missing(&local)
             .into_iter()
             .filter(|path| !asked.contains(path))
             .collect();
-        if !missing.is_empty()
-            && let Ok(output) = host.succeed(READ, &lines(&missing), limit).await
-        {
-            raw.extend(&output);
+        if !missing.is_empty() {
+            raw.extend(&host.succeed(READ, &lines(&missing), limit).await?);
             local = raw.local(host.node(), host.address(), times);
         }
         asked.extend(missing);

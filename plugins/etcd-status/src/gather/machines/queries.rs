@@ -13,14 +13,15 @@ use crate::{
 };
 
 /// Each line of the input has a kubeconfig, a path, and perhaps another server.
-const ASK: Script = Script::new(concat!(
+const ASK: Script = Script::clean(concat!(
     upkeep::prelude!(),
     r#"while read -r file path server; do
     text=$(kubectl --kubeconfig="/etc/kubernetes/$file" --server="$server" --request-timeout=4s get --raw "$path" 2>&1 </dev/null) ||
         { section failed '' "$text"; break; }
     section answer '' "$text"
 done"#
-));
+))
+.reading();
 /// For so many seconds, a file counts as one that this run has renewed.
 const RECENT: i64 = 600;
 const LEASES: &str = "/apis/coordination.k8s.io/v1/namespaces";

@@ -1,16 +1,21 @@
 //! What the script printed about a node, including the key of a client certificate, and the facts in it.
 
 mod manifest;
+mod service;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use upkeep::installer::KUBEADM;
 use upkeep::machine::Machine;
 use upkeep::ssh::{Section, sections};
 use upkeep::tls::{Shown, Tls, Trust, identity, roots};
 use upkeep_etcd::client::Handshakes;
 
 pub use self::manifest::data_folder;
-use self::manifest::{manifest, other_pod};
+use self::{
+    manifest::{manifest, other_pod},
+    service::Service,
+};
 use super::script::{CLIENT, FILE, LOGS, OUTPUT, PATHS};
 use crate::{
     facts::{
@@ -43,6 +48,7 @@ pub struct Raw {
     /// The server of k3s runs, which contains etcd.
     has_k3s: bool,
     installer: Layout,
+    service: Service,
     control_plane: ControlPlane,
     folders: BTreeMap<String, Folder>,
     files: BTreeMap<String, File>,
@@ -79,6 +85,7 @@ impl Raw {
                     .into_iter()
                     .for_each(|flags| flags.extend(config::flags(&text).into_iter().take(FLAGS))),
                 "pod" => raw.control_plane.other_pods.extend(other_pod(&section.name, &text)),
+                "service" => raw.service = Service(text.into_owned()),
                 "endpoint" => raw.control_plane.endpoint = text.into_owned(),
                 "started" => raw
                     .control_plane
@@ -113,6 +120,11 @@ impl Raw {
         match section.kind.as_str() {
             "folder" => self.folders.entry(path(&section.name)).or_default().entries = entries(&text()),
             "disk" => self.folders.entry(path(&section.name)).or_default().disk = disk(&text()),
+            "real" if !section.content.is_empty() => {
+                self.control_plane
+                    .real_paths
+                    .insert(section.name.clone(), text().into_owned());
+            }
             "file" if section.content.len() <= FILE => {
                 if let Some((modified, path)) = section.name.split_once(' ') {
                     let file = File {
@@ -126,7 +138,7 @@ impl Raw {
         }
     }
 
-    /// Files and folders that flags of etcd name instead of the defaults of kubeadm.
+    /// Files and folders that flags name instead of the defaults of kubeadm, as lines for the script.
     pub fn missing(&self, local: &Local) -> Vec<String> {
         let flag = |name: &str| local.flag(name).map(str::to_owned);
         let mut wanted = vec![local.data().to_owned(), local.snap(), local.wal()];
@@ -145,9 +157,34 @@ impl Raw {
         if self.client_files(local).is_none() {
             wanted.extend(["cert-file", "key-file"].into_iter().filter_map(flag));
         }
+        wanted.extend(self.service.files().map(str::to_owned));
+        let plane: &ControlPlane = &local.control_plane;
+        if plane.certificates() != KUBEADM.certificates {
+            let files = LEAVES
+                .iter()
+                .flat_map(|leaf| [leaf.file, leaf.ca])
+                .filter(|file| file.starts_with("pki/"));
+            wanted.extend(files.chain(["pki/etcd"]).map(|file| plane.path(file)));
+            wanted.push(plane.certificates());
+        }
         // The script expands patterns as root, but a process of another user can have these flags.
         let is_path = |path: &str| path.starts_with('/') && !path.contains(['\n', '*', '?', '[', '\\']);
-        wanted.retain(|path| is_path(path) && !PATHS.contains(&path.as_str()));
+        // A link can lead to the file of kubeadm.
+        let mut compared: Vec<String> = Vec::new();
+        for leaf in &LEAVES {
+            if let Some(file) = local.foreign_file(leaf).filter(|file| is_path(file)) {
+                wanted.push(file.to_owned());
+                compared.extend([file.to_owned(), plane.path(leaf.file)]);
+            }
+        }
+        let mut seen: BTreeSet<String> = PATHS.map(str::to_owned).into();
+        wanted.retain(|path| is_path(path) && seen.insert(path.clone()));
+        wanted.extend(
+            compared
+                .iter()
+                .filter(|path| is_path(path))
+                .map(|path| format!("={path}")),
+        );
         wanted
     }
 
@@ -176,7 +213,13 @@ impl Raw {
     /// The facts, without the key. `sent` and `received` are the times around the run, in milliseconds since 1970.
     pub fn local(&self, node: &str, address: &str, (sent, received): (i64, i64)) -> Local {
         let manifests: Vec<Manifest> = self.manifests("etcd");
+        let content = |path: &str| self.files.get(path).map_or(&[][..], |file| &file.content);
+        let of_service: Option<Vec<String>> = (self.service.is_loaded()).then(|| {
+            self.service
+                .command(|path| String::from_utf8_lossy(content(path)).into_owned())
+        });
         let command = self.processes.first().or(manifests.first().map(|first| &first.command));
+        let command = command.or(of_service.as_ref());
         let settings = self.settings(command);
         let is_embedded = self.has_k3s && settings.as_ref().is_some_and(|(layout, _)| *layout == Layout::K3s);
         let pod = settings.map(|(layout, command)| Pod {
@@ -210,6 +253,7 @@ impl Raw {
             manifests,
             installer: self.installer,
             control_plane: self.control_plane(),
+            has_unit: self.service.is_loaded(),
             folders: self.folders.clone(),
             certificates: certificates.map(|(path, all)| (path.clone(), all)).collect(),
             log: self.log(),
@@ -233,22 +277,20 @@ impl Raw {
     }
 
     fn control_plane(&self) -> ControlPlane {
-        let written = LEAVES.iter().filter_map(|leaf| {
-            Some((
-                leaf.file,
-                self.files.get(&format!("/etc/kubernetes/{}", leaf.file))?.modified,
-            ))
-        });
-        ControlPlane {
+        let mut plane = ControlPlane {
             manifests: COMPONENTS
                 .map(|name| (name, self.manifests(name)))
                 .into_iter()
                 .filter(|(_, found)| !found.is_empty())
                 .collect(),
-            written: written.collect(),
             now: self.clocks.last().copied().unwrap_or_default(),
             ..self.control_plane.clone()
-        }
+        };
+        plane.written = LEAVES
+            .iter()
+            .filter_map(|leaf| Some((leaf.file, self.files.get(&plane.path(leaf.file))?.modified)))
+            .collect();
+        plane
     }
 
     /// The installer and the flags of the member. A command line with a data directory needs no file, which may be old.

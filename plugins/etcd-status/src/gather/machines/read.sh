@@ -25,7 +25,8 @@ while read -r pattern; do
 	for path in $pattern; do
 		case $path in
 		*"$newline"*) continue ;;
-		*/etcd.yaml) [ "$(stat -c %u -- "$path" "${path%/*}" 2>/dev/null)" = "0${newline}0" ] || continue ;;
+		=*) section real "${path#=}" "$(readlink -m -- "${path#=}")" && continue ;;
+		*/etcd.yaml) is_trusted "$path" "${path%/*}" || continue ;;
 		esac
 		if [ -d "$path" ]; then
 			section folder "$path" "$(cd -- "$path" && stat -c '%s %n' -- * .[!.]* 2>/dev/null | head -n 2000)"

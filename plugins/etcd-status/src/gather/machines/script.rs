@@ -5,7 +5,8 @@ use upkeep::ssh::Script;
 use crate::facts::{INSTALLERS, RESTORE};
 
 /// Prints the [machine](upkeep::machine), where `crictl` is (or else `etcdctl`) and the processes of etcd,
-/// then the files and folders that the input names, one pattern in each line. It changes nothing.
+/// then the files and folders that the input names, one pattern in each line. For `=PATH`, it prints only that path
+/// without links. It changes nothing.
 ///
 /// It prints [`sections`](upkeep::ssh::sections()). `printf` is part of `sh`, so a key never becomes the argument of a
 /// process.
@@ -13,13 +14,14 @@ use crate::facts::{INSTALLERS, RESTORE};
 /// Other users of the node decide nothing. Pods and users can run an etcd of their own: that of the control plane uses the
 /// network of the node, and belongs to root or to the owner of its data. A link with the name `etcd` can start any program
 /// of root, such as `su`, so the name of the file counts as well. Only root can read the links of such processes. A manifest
-/// counts only if root owns it and its folder. Names with a line break would look like other sections.
-pub const READ: Script = Script::on_node(concat!(
+/// counts only if it and its folder belong to root or to the owner of `/etc/kubernetes`. Names with a line break would look like other sections.
+pub const READ: Script = Script::clean_on_node(concat!(
     include_str!("processes.sh"),
     include_str!("kubeconfig.sh"),
     include_str!("control_plane.sh"),
     include_str!("read.sh")
-));
+))
+.reading();
 
 /// The script returns the end of each file, up to this number of bytes.
 pub const FILE: usize = 32_768;
@@ -121,7 +123,7 @@ mod tests {
         let kinds: Vec<&str> = kinds
             .into_iter()
             .skip_while(|kind| *kind != "client")
-            .filter(|kind| !["process", "environment", "installer"].contains(kind))
+            .filter(|kind| !["process", "environment", "installer", "service"].contains(kind))
             .collect();
         assert_eq!(kinds, ["client", "folder", "disk", "file", "clock"]);
         let file = all.iter().find(|section| section.kind == "file").unwrap();

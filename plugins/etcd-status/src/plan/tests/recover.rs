@@ -3,11 +3,11 @@
 use upkeep_etcd::metrics::Alarm;
 
 use super::*;
-use crate::facts::{Layout, Local, Manifest};
+use crate::facts::{Layout, Local, MANIFESTS, Manifest, Pod};
 use upkeep::tls::Shown;
 
 /// Three members, of which cp3 does not run, after changes that are named by words.
-fn changed(words: &str) -> Cluster {
+pub fn changed(words: &str) -> Cluster {
     let mut cluster: Cluster = seen(
         &model(&[Liveness::Running, Liveness::Running, Liveness::Down], false),
         Id(0),
@@ -41,11 +41,20 @@ fn changed(words: &str) -> Cluster {
             "lost" => (cluster.is_lost, cluster.members[1].life) = (true, Life::Failed),
             "corrupt" => cluster.alarms = [Alarm::Corrupt].into(),
             "split" => cluster.is_disputed = true,
+            "unit" => (cluster.layout, local.installer, local.has_unit) = (Layout::Systemd, Layout::Systemd, true),
             "rke2" => cluster.layout = Layout::Rke2,
             _ => unreachable!("{word}"),
         }
     }
-    local.manifests.push(manifest);
+    if local.has_unit {
+        local.pod = Some(Pod {
+            command: manifest.command.clone(),
+            ..Pod::default()
+        });
+    }
+    if !local.has_unit || manifest.folder() != MANIFESTS {
+        local.manifests.push(manifest);
+    }
     cluster.nodes.push(Node {
         name: "cp3".to_owned(),
         address: "10.0.0.3".to_owned(),
@@ -72,6 +81,12 @@ fn each_state_has_its_repair() {
         ("moved no-data", "[]"),
         ("moved removed", "[]"),
         ("moved rke2", "[]"),
+        ("unit", "[start-etcd wait test-write]"),
+        ("unit lost", "[start-etcd wait test-write]"),
+        ("unit no-data", "[]"),
+        ("unit forced", "[]"),
+        ("unit removed", "[]"),
+        ("unit moved", "[]"),
         ("no-data lost", "cannot start enough members"),
         ("moved restoring", "a restore has not finished"),
         ("moved corrupt", "CORRUPT"),
@@ -82,6 +97,25 @@ fn each_state_has_its_repair() {
             plan(&Goal::Recover, &changed(words), &History::default()).map_or_else(|error| error.to_string(), kinds);
         assert!(seen.contains(wanted), "{words}: {seen}");
     }
+}
+
+#[test]
+fn an_unread_node_gets_no_hint_that_loses_its_data() -> Result<()> {
+    let unread = |words: &str| {
+        let mut cluster: Cluster = changed(words);
+        cluster.nodes.clear();
+        cluster.members[1].answers = cluster.members[1].works();
+        cluster.unread = vec![("cp3".to_owned(), "10.0.0.3".to_owned())];
+        cluster.switched_on = cluster.unread.clone();
+        plan(&Goal::Recover, &cluster, &History::default())
+    };
+    assert_eq!(unread("")?.notes, [""; 0]);
+    let hints: String = unread("lost")
+        .err()
+        .map(|error| error.hints().concat())
+        .unwrap_or_default();
+    assert!(hints.contains("do not restore: node cp3 answers"), "{hints}");
+    Ok(())
 }
 
 #[test]

@@ -65,6 +65,19 @@ fn a_node_that_runs_etcd() {
 }
 
 #[test]
+fn a_stopped_unit_shows_the_settings_of_its_member() {
+    let unit: &str = "LoadState=loaded\nExecStart={ path=/usr/bin/etcd ; argv[]=/usr/bin/etcd --name a ; pid=0 }\n\
+        Environment=ETCD_NAME=b ETCD_DATA_DIR=/old\nEnvironmentFiles=/etc/default/etcd (ignore_errors=yes)";
+    let mut raw = read(&[("user", "", "0"), ("installer", "systemd", ""), ("service", "", unit)]);
+    let missing: Vec<String> = raw.missing(&raw.local("cp1", "10.0.0.1", (0, 0)));
+    assert!(missing.contains(&"/etc/default/etcd".to_owned()), "{missing:?}");
+    raw.extend(section("file", "1 /etc/default/etcd", "ETCD_DATA_DIR=\"/data\"").as_bytes());
+    let local = raw.local("cp1", "10.0.0.1", (0, 0));
+    assert!(local.has_service() && local.is_stopped());
+    assert_eq!((local.flag("name"), local.data()), (Some("a"), "/data"));
+}
+
+#[test]
 fn flags_are_no_patterns() {
     let raw = read(&[(
         "process",

@@ -1,0 +1,49 @@
+//! Members that systemd runs, as with Kubespray.
+
+use upkeep::health::Link;
+
+use super::{Node, Planner, Task, cluster::Peer, recover::STARTING};
+
+impl Planner<'_> {
+    /// Starts the stopped ones. Returns the nodes whose member is worth a wait.
+    pub fn start_services(&mut self) -> Vec<String> {
+        let nodes = self.cluster.nodes.iter().filter(|node| node.local.has_service());
+        let mut starting: Vec<String> = Vec::new();
+        for node in Vec::from_iter(nodes.cloned()) {
+            let peer: Option<&Peer> = self
+                .cluster
+                .members
+                .iter()
+                .find(|peer| self.cluster.runs_on(peer, &node));
+            let is_removed: bool = self.cluster.has_list && !peer.is_some_and(|peer| peer.member.is_started());
+            let needs_user: bool = node.local.control_plane.lasting_fault(Link::Etcd).is_some();
+            if is_removed || needs_user || peer.is_some_and(Peer::works) {
+                continue;
+            }
+            if !node.local.is_running {
+                if let Some(why) = danger(&node) {
+                    let note: String = format!("etcd is not started on node {}: {why}", node.name);
+                    self.plan.notes.push(note);
+                    continue;
+                }
+                self.once(&node, Task::StartService);
+            }
+            if self.history.elapsed < STARTING || self.plan.steps.iter().any(|step| step.member == node.name) {
+                starting.push(node.name);
+            }
+        }
+        starting
+    }
+}
+
+/// Such a member would form a cluster of its own.
+fn danger(node: &Node) -> Option<&'static str> {
+    if node
+        .local
+        .flag("force-new-cluster")
+        .is_some_and(|value| value != "false")
+    {
+        return Some("its settings have force-new-cluster");
+    }
+    (!node.local.has_data()).then_some("its data are missing, or their disk is not mounted")
+}
