@@ -3,7 +3,7 @@
 use std::{cell::RefCell, rc::Rc};
 
 use clap::FromArgMatches as _;
-use evacuate::{Allowed, NodeState, Options, Plan, PodChoice, PodInfo, Run, Then};
+use evacuate::{Allowed, NodeState, Options, Plan, PodChoice, PodInfo, Roll, Run, Then};
 use futures::{FutureExt as _, future::LocalBoxFuture};
 use serde_json::json;
 use testsupport::{Cluster, Shape};
@@ -11,6 +11,7 @@ use upkeep::{
     Exit,
     args::KubeArgs,
     client::{self, Connection},
+    maintenance::Maintenance,
     report::ObjRef,
     ui::Ui,
 };
@@ -186,4 +187,31 @@ fn run_enforces_the_dry_run_and_the_refusals() {
     assert_eq!(exit(evacuate::DryRun::None, false), Exit::Refused);
     assert!(!place.is_cordoned());
     assert_eq!(place.ns.pods_on(&place.node), ["bare"]);
+}
+
+#[test]
+fn a_failed_roll_says_which_node_stays_cordoned() {
+    let place = Place::new("roll-fails");
+    let (ui, printed) = Ui::captured();
+    let error = connected(&place, async |connection, _| {
+        let roll = Roll {
+            connection,
+            options: Options {
+                names: vec![place.node.clone()],
+                ..Options::default()
+            },
+            reason: "a test".to_owned(),
+            pods: None,
+            keeps_cordons: false,
+        };
+        let run = Maintenance::new(&ui, evacuate::DryRun::None);
+        let step = async |_: &str| Err(upkeep::Error::failed("no route to its host"));
+        let work = async {
+            roll.try_run(run.begin(None).await?.unwrap(), &ui, "not empty", step)
+                .await
+        };
+        Ok(run.run(work).await.unwrap_err())
+    });
+    assert_eq!(error.states(), [format!("node/{} stays cordoned", place.node)]);
+    assert!(printed.stderr().contains("stays cordoned"), "{}", printed.stderr());
 }

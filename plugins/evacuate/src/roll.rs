@@ -78,6 +78,7 @@ impl Roll<'_> {
     }
 
     /// As [`Roll::run`], as a part of a command. `unfinished` is its error if a node does not become empty.
+    /// After a failure, it prints the state of each node, such as a cordon that stays.
     ///
     /// # Errors
     /// Also that of a step.
@@ -88,6 +89,31 @@ impl Roll<'_> {
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
+        self.until_failure(permit, ui, false, unfinished, step).await
+    }
+
+    /// As [`Roll::try_run`], but only the error has the states of the nodes, so that the command prints one ending.
+    ///
+    /// # Errors
+    /// As [`Roll::try_run`].
+    pub async fn run_part(
+        &self,
+        permit: Permit<'_>,
+        ui: &Ui,
+        unfinished: &str,
+        step: impl AsyncFn(&str) -> Result<()>,
+    ) -> Result<()> {
+        self.until_failure(permit, ui, true, unfinished, step).await
+    }
+
+    async fn until_failure(
+        &self,
+        permit: Permit<'_>,
+        ui: &Ui,
+        is_part: bool,
+        unfinished: &str,
+        step: impl AsyncFn(&str) -> Result<()>,
+    ) -> Result<()> {
         let failure: RefCell<Option<Error>> = RefCell::default();
         let step = async |node: &str| {
             step(node).await.map_err(|error| {
@@ -95,7 +121,7 @@ impl Roll<'_> {
                 String::new()
             })
         };
-        let run: Run = Box::pin(self.all_batches(permit, ui, true, step)).await?;
+        let run: Run = Box::pin(self.all_batches(permit, ui, is_part, step)).await?;
         let error: Error = match failure.take() {
             Some(error) => error,
             None if run.exit == Exit::Done => return Ok(()),

@@ -59,7 +59,7 @@ pub struct HostArgs {
     #[arg(long)]
     control_plane: bool,
 
-    /// With --prune-images: keep images with such a name, where * is any text; can be repeated
+    /// With --prune-images or --repair: keep images with such a name, where * is any text; can be repeated
     #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new())]
     keep_image: Vec<String>,
 

@@ -12,6 +12,7 @@ use upkeep::{
     maintenance::{Permit, Question},
     pods::{NodePods, Role},
     ssh::Host,
+    ui::escape,
 };
 
 use super::{
@@ -148,7 +149,14 @@ impl<'a> Target<'a> {
                     drop(wait);
                     self.offer(diagnosis.fault.as_ref(), repairs).await?;
                 }
-                Move::Stop(fault) | Move::Wait(fault) => return Err(self.left(fault, &fault.hint)),
+                Move::Stop(fault) | Move::Wait(fault) => {
+                    let error: Error = self.left(fault, &fault.hint);
+                    // A known cause needs no more evidence.
+                    if fault.outlook != Outlook::Lasts {
+                        self.show_notes(&diagnosis);
+                    }
+                    return Err(error);
+                }
                 Move::Recover(fault) => {
                     let hint: String = format!(
                         "the repair concerns its etcd member, so run '{}'",
@@ -172,6 +180,7 @@ impl<'a> Target<'a> {
     async fn diagnose(&self, pod_failure: Option<String>) -> Result<Diagnosis> {
         let mut view = View::default();
         view.pod_failure = pod_failure;
+        view.keep_images.clone_from(&self.work.options.keep_images);
         if self.scene.node.is_some() {
             view.tests_pod =
                 self.work.drain.dry_run == DryRun::None && self.pods().check_possible(&self.scene.name).await.is_ok();
@@ -197,6 +206,13 @@ impl<'a> Target<'a> {
     fn show(&self, fault: &Fault) {
         self.record(|node| node.faults.push(fault.clone()));
         fault.show(&self.work.ui, &self.scene.name);
+    }
+
+    fn show_notes(&self, diagnosis: &Diagnosis) {
+        self.record(|node| node.notes.clone_from(&diagnosis.notes));
+        for note in &diagnosis.notes {
+            self.work.ui.note(&escape(&format!("node/{}: {note}", self.scene.name)));
+        }
     }
 
     /// Shows a fault that stays, and returns the end of the run.
@@ -258,6 +274,7 @@ impl<'a> Target<'a> {
 
     async fn verify(&self, diagnosis: &Diagnosis) -> Result<()> {
         let (work, name) = (self.work, &self.scene.name);
+        self.show_notes(diagnosis);
         if let Some(why) = diagnosis.unread {
             return Err(
                 Error::new(Exit::Incomplete, format!("cannot determine whether node/{name} works")).caused_by(why),
@@ -273,7 +290,8 @@ impl<'a> Target<'a> {
         if let Err(why) = pods.check_possible(name).await {
             work.warn(format!("no new pod tests node/{name}: {why}"));
         } else {
-            let started = pods.start(name, Role::Network, STARTING, STARTING * 2).await;
+            let patience: Duration = STARTING * diagnosis.pace.max(1);
+            let started = pods.start(name, Role::Network, patience, patience * 2).await;
             pods.delete_all(&work.ui).await;
             if let Err(error) = started {
                 let fault: Option<Fault> = self.diagnose(Some(error.to_string())).await?.fault;
@@ -300,5 +318,12 @@ fn dry_wait(fault: &Fault) -> Duration {
 }
 
 fn recover(work: &Work<'_>, scene: &Scene) -> String {
-    work.case(scene, &[]).command("kubectl etcd-status", &["recover"])
+    let kept = work
+        .options
+        .keep_images
+        .iter()
+        .map(|pattern| format!("--keep-image={pattern}"));
+    let words: Vec<String> = ["recover".to_owned()].into_iter().chain(kept).collect();
+    work.case(scene, &[])
+        .command("kubectl etcd-status", &Vec::from_iter(words.iter().map(String::as_str)))
 }

@@ -42,6 +42,8 @@ pub struct Examined {
     /// In the order in which they were shown: one can hide the next.
     pub faults: Vec<Fault>,
     pub repairs: Vec<Repaired>,
+    /// What is no fault, such as a part that is unread.
+    pub notes: Vec<String>,
     pub works: bool,
 }
 

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use upkeep::{
     Result,
+    installer::{Installer, Job},
     machine::DOCKERSHIM,
     ui::{command, list},
 };
@@ -32,6 +33,7 @@ impl Case<'_> {
         if joins && let Some(next) = self.joined(machine) {
             return Ok(next);
         }
+        self.check_installer(machine)?;
         self.check_machine(machine)?;
         self.check_runtime(machine)?;
         self.check_volumes(machine)?;
@@ -153,6 +155,27 @@ impl Case<'_> {
             .hint(format!(
                 "that script also deletes {loss}, and rewrites all iptables rules"
             )))
+    }
+
+    /// A join would write the files of kubeadm, which such a node does not use. It would also bypass its local proxy.
+    fn check_installer(&self, machine: &Machine) -> Result<()> {
+        let add: Job = match self.scene.is_control_plane(self.options) {
+            true => Job::AddControlPlane,
+            false => Job::AddWorker,
+        };
+        let (why, jobs): (&str, &[Job]) = match self.options.operation {
+            _ if machine.stage != Stage::Untouched => return Ok(()),
+            Operation::Rejoin => ("kubeadm join would not restore its settings", &[Job::Remove, add]),
+            _ if machine.has_etcd_service => ("kubeadm reset would delete the data of its etcd", &[Job::Remove]),
+            _ => return Ok(()),
+        };
+        let installer: &Installer = machine.installer();
+        installer.hint(jobs, &self.scene.name).map_or(Ok(()), |hint| {
+            Err(self
+                .refusal(format!("{} has set it up, and {why}", installer.name))
+                .hint(hint)
+                .finally())
+        })
     }
 
     fn check_machine(&self, machine: &Machine) -> Result<()> {

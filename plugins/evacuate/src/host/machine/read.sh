@@ -94,9 +94,9 @@ state() { # operation, whether to ask if it needs a reboot, the saved socket, th
 	require kubelet-folder readlink -m /var/lib/kubelet
 	show files kubeadm_files
 	show etcd-services etcd_services
-	require port ss -ltnp 'sport = :10250'
 	[ "$2" = false ] || show needs-reboot needs_reboot
 	case $1 in reset | rejoin) ;; *) boot_state && return ;; esac
+	require port ss -ltnp 'sport = :10250'
 	for tool in tar gzip; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
 	show cpus nproc
 	show memory grep ^MemTotal: /proc/meminfo
