@@ -225,7 +225,7 @@
 
 - id: C20
   title: systemd-networkd deletes routes
-  levels: WARN
+  levels: INFO
   meaning: >-
     systemd-networkd deletes routing rules and routes of other programs when it restarts, for example during an update. The CNI does
     not always create them again.

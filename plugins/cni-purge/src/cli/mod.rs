@@ -132,7 +132,7 @@ pub struct Cli {
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub catalogue: Option<PathBuf>,
 
-    /// Time limit for reading a node, and for a request to the API server
+    /// Time limit for a node that prints nothing, and for a request to the API server
     #[arg(long, value_name = "DURATION", default_value = "30s", value_parser = limit())]
     pub timeout: Duration,
 

@@ -252,7 +252,7 @@ impl<'a> Installed<'a> {
                 // Pods need the room of nodes that an interrupted run has finished, but not restored.
                 roll.restore(names, &ui).await?;
             }
-            roll.try_run(permit, &ui, &stopped, detach).await?;
+            roll.run_part(permit, &ui, &stopped, detach).await?;
             // Without a schedulable node, the Tigera operator fails before it removes its finalizers.
             if !self.installation.resources.is_empty() {
                 roll.restore(&[], &ui).await?;

@@ -35,7 +35,7 @@ use crate::{
     traffic::{CALICO_ADDRESS, FLANNEL_ADDRESS},
 };
 
-const SCRIPT: Script = Script::on_node(include_str!("survey.sh"));
+const SCRIPT: Script = Script::clean_on_node(include_str!("survey.sh")).reading();
 /// The default, for a user who may not read EndpointSlices.
 const TYPHA_PORT: u16 = 5_473;
 

@@ -11,7 +11,7 @@ use crate::decide::{
 };
 
 /// Succeeds if no process has one of the names in the input.
-const HAS_ENDED: Script = Script::new(r#"names=$(cat); ! cat /proc/[0-9]*/comm 2>/dev/null | grep -qxF "$names""#);
+const HAS_ENDED: Script = Script::clean(r#"names=$(cat); ! cat /proc/[0-9]*/comm 2>/dev/null | grep -qxF "$names""#);
 /// The usual grace period of a pod.
 const ENDING: Duration = Duration::from_secs(30);
 

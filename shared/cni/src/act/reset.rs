@@ -33,7 +33,7 @@ pub(super) const READ_IPVS: &str = concat!(
 );
 
 /// The ports of the bridge, an empty line, and the interfaces in each other network namespace that has a process or a mount.
-const READ_PORTS: Script = Script::on_node(
+const READ_PORTS: Script = Script::clean_on_node(
     r#"ip -o link | grep ' master cni0 '; echo
 stat -Lc '%i %n' /proc/[0-9]*/ns/net /run/netns/* /run/docker/netns/* 2>/dev/null | sort -unk 1,1 | while read -r _ path; do
     [ "$path" -ef /proc/self/ns/net ] || nsenter --net="$path" ip -o link || [ ! -e "$path" ] || [ ! -L "$path" ] || exit
@@ -170,7 +170,7 @@ async fn delete_ipvs(host: &Host, local: &Local) -> Result<()> {
     if local.links.iter().all(|link| link.name != reset::IPVS_LINK) {
         return Ok(());
     }
-    let saved = host.succeed(Script::on_node(READ_IPVS), b"", READING).await?;
+    let saved = host.succeed(Script::clean_on_node(READ_IPVS), b"", READING).await?;
     let batch = reset::ipvs(local, &String::from_utf8_lossy(&saved));
     node::apply(host, batch.as_slice(), STEP)
         .await?

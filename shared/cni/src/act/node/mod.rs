@@ -21,10 +21,10 @@ use crate::{
 };
 
 /// Gives batches to the tools of a node. It does not end with the connection, and only one can run at a time.
-const APPLY: Script = Script::on_node(include_str!("apply.sh"));
+const APPLY: Script = Script::clean_on_node(include_str!("apply.sh"));
 
 /// Confirms what `apply.sh` has switched off, or waits until the node has undone it.
-const SETTLE: Script = Script::new(include_str!("settle.sh"));
+const SETTLE: Script = Script::clean(include_str!("settle.sh"));
 
 /// For how long a login and `settle.sh` can take. Without a confirmation, the node begins the undo after 20 seconds.
 const SETTLING: Duration = Duration::from_secs(40);
@@ -88,7 +88,7 @@ pub async fn idle(host: &Host, limit: Duration, ui: &Ui) -> Result<bool, HostErr
 /// # Errors
 /// What the plugin or `ssh` said.
 pub async fn try_del(host: &Host, input: &str, limit: Duration) -> Result<(), String> {
-    const TRY: Script = Script::on_node(include_str!("try_del.sh"));
+    const TRY: Script = Script::clean_on_node(include_str!("try_del.sh"));
     let output = host
         .run(TRY, input.as_bytes(), limit)
         .await
@@ -124,7 +124,7 @@ pub async fn switch_off(
     limit: Duration,
 ) -> Result<SwitchedOff, HostError> {
     // If the user had to type a password, no other connection works without the user.
-    login(host, Script::new(":"), b"").await?;
+    login(host, Script::clean(":"), b"").await?;
     let token = format!("{:016x}", upkeep::random());
     let answer = host.succeed(APPLY, &input(&token, batches), limit).await;
     match &answer {

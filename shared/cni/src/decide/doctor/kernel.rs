@@ -196,7 +196,8 @@ pub fn networkd(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "set {name}=no in the section [Network] of /etc/systemd/networkd.conf; systemd-networkd uses it from its next \
              restart"
         );
-        Some(Problem::new(Level::Warn, text, hint))
+        // Each Ubuntu server begins with this setting, and nothing is lost yet. Other checks find what is missing.
+        Some(Problem::new(Level::Info, text, hint))
     });
 }
 
@@ -288,6 +289,7 @@ mod tests {
                 .evidence
                 .contains("deletes the routing rules")
         );
+        assert_eq!(found(Some(BTreeMap::new()), cilium())[0].level, Level::Info);
         assert!(found(None, cilium()).is_empty(), "it does not run");
         assert!(
             found(Some(BTreeMap::new()), Vec::new()).is_empty(),
