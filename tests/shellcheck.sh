@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs shellcheck on the judge of the drills, and on the scripts for nodes, each joined with the functions that precede it there.
+# Runs shellcheck on the scripts of the drills, and on the scripts for nodes, each joined with the functions that precede it there.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -11,8 +11,8 @@ mkdir -p "$joined"
 join() { # name, files
 	{
 		sed -n '/r#"/,/^"#/p' shared/src/ssh/sections.rs | sed 's/.*r#"//; $d'
-		# shared/src/machine/cri.rs generates the real one.
-		echo "cri_request() { method='' request=''; }"
+		# shared/src/machine generates the real ones.
+		echo "cri_request() { method='' request=''; }; installer_marks=''"
 		cat shared/src/machine/{common,runtime}.sh shared/src/images/images.sh "${@:2}"
 	} >"$joined/$1.sh"
 }
@@ -29,4 +29,4 @@ join cni-survey plugins/cni-purge/src/survey/survey.sh
 join cni-kernel plugins/cni-purge/src/fix/kernel.sh
 # SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.
 shellcheck --shell=sh --severity=warning --exclude=SC3013,SC2120 "$joined"/*.sh
-shellcheck --severity=warning --external-sources --check-sourced --source-path=SCRIPTDIR tests/drills/judge.sh
+shellcheck --severity=warning --external-sources --check-sourced --source-path=SCRIPTDIR tests/drills/{judge,healthy/differences}.sh

@@ -10,8 +10,9 @@
 #
 # `network` runs the checks of traffic at once, between pods that stay, and prints those that fail. `new-network` uses new pods.
 #
-# Three names record what the checks compare with: `remember` once for a cluster, `begin` before each drill, and `mark` just
-# before a fault. The records are in $BED/judge, which no host can change.
+# Four names record what the checks compare with: `remember` once for a cluster, `hosts` after a drill has set them up in another
+# way, `begin` before each drill, and `mark` just before a fault.
+# The records are in $BED/judge, which no host can change.
 set -uo pipefail
 
 # shellcheck source=/dev/null
@@ -46,6 +47,7 @@ api() {
 	done
 }
 
+# Kubespray names the member of cp1 etcd1.
 etcd() {
 	local name etcdctl
 	for name in "${voters[@]}"; do
@@ -53,7 +55,7 @@ etcd() {
 			--cert "$BED/healthcheck-client.crt" --key "$BED/healthcheck-client.key")
 		"${etcdctl[@]}" endpoint health || return
 		same "the voters on $name" "$("${etcdctl[@]}" member list |
-			awk -F ', ' '{ print $2 == "started" && $6 == "false" ? $3 : "other" }' | sort | xargs)" "${voters[*]}" || return
+			awk -F ', ' '{ print $2 == "started" && $6 == "false" ? $3 : "other" }' | sed s/^etcd/cp/ | sort | xargs)" "${voters[*]}" || return
 	done
 }
 
@@ -114,7 +116,7 @@ fi
 
 trap '[ -z "${has_pods:-}" ] || kubectl delete daemonset,service -l judge >/dev/null' EXIT
 for check in $checks; do
-	[[ " remember begin mark $every_check " == *" $check "* ]] || { echo "unknown check $check; the checks are: $every_check" && exit 2; }
+	[[ " remember hosts begin mark $every_check " == *" $check "* ]] || { echo "unknown check $check; the checks are: $every_check" && exit 2; }
 	if [[ " pods ${every_check#* pods } " == *" $check "* ]]; then
 		[[ $without != *" network "* ]] || continue
 		# The start of its pods does not count as the failure of another check.

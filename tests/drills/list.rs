@@ -1,6 +1,6 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, judge, locks, mutate, network, nodes, objects, site::Site, upgrade};
+use crate::{etcd, guard, healthy, judge, locks, mutate, network, nodes, objects, site::Site, upgrade};
 
 /// The two arguments of `bed.sh run`.
 pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
@@ -61,6 +61,7 @@ pub static DRILLS: &[Drill] = &[
     drill("deleted-member", "three", nodes::control_plane::deleted),
     drill("moved-manifests", ALL, etcd::recover::moved_manifests),
     drill("copied-pki", "three", etcd::recover::copied_pki),
+    drill("slow-node", "three", etcd::recover::slow_node),
     drill("expired-certs", ALL, etcd::control_plane::expired),
     drill("renew-certs", "three", etcd::control_plane::renewal),
     drill("virtual-ip", "single", etcd::virtual_ip::renewed_and_moved),
@@ -111,6 +112,8 @@ pub static DRILLS: &[Drill] = &[
     drill("mutate-network", "single", mutate::network::seeds),
     drill("second-interface", "single", network::breakdowns::second_interface),
     drill("nftables-proxy", "new-single", network::services::nftables_proxy),
+    drill("healthy", "new-single", healthy::each_difference).needs("packages"),
+    drill("kubespray", CALICO, healthy::kubespray::operations).needs("packages"),
     drill("two-cnis", ALL, network::removal::one_of_two),
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("hand-settings", "three", nodes::history::rejoin),

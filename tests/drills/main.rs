@@ -7,6 +7,7 @@
 
 mod etcd;
 mod guard;
+mod healthy;
 mod judge;
 mod list;
 mod locks;

@@ -15,7 +15,7 @@
 #   evacuate, finalize           what the tests of one plugin start
 #   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
 #   new, old                     the hosts of the kubeadm clusters; old needs micromamba or conda
-#   cilium, velero               what only a few drills need
+#   cilium, velero, packages     what only a few drills need; packages also needs new
 #   previous                     version 0.4.0 of the plugins, from the history of this repository
 #   lint                         installs shellcheck
 #   gate                         the releases of etcd before and after each change of its rules
@@ -340,6 +340,7 @@ for part in "${@:-test}"; do
 		;;
 	lint) command -v shellcheck >/dev/null || install shellcheck || true && exit ;;
 	previous) "$here/previous.sh" "$bin/plugins-0.4.0" ;;
+	packages) chosen+=" packages" ;;
 	velero) chosen+=" velero velero-aws gofakes3" ;;
 	test | main)
 		prepare_hosts
@@ -416,6 +417,7 @@ if is_chosen new; then
 	"$here/kubeadm/networks.sh" "$bin" "$store" coredns calico
 	"$here/kubeadm/image.sh" "$bin" "$store" new
 fi
+! is_chosen packages || "$here/kubeadm/packages.sh" "$bin" "$store"
 if is_chosen old; then
 	mkdir -p "$bin/old"
 	for name in kubeadm kubelet kubectl kube-{apiserver,controller-manager,scheduler,proxy}; do

@@ -50,6 +50,16 @@ pub fn copied_pki(site: &Site) {
     .says_nothing_of("cp1");
 }
 
+/// The same while the logins to that node have a tenth of a core, and with the default time limits.
+pub fn slow_node(site: &Site) {
+    site.forget_crashes();
+    site.copy_certificates(".", "etcd|kube-apiserver");
+    site.status_until(verdict("AT RISK"));
+    site.sh("cp3", "systemctl set-property --runtime ssh CPUQuota=10%");
+    recover(site).says_nothing_of("etcd-status remove");
+    site.sh("cp3", "systemctl set-property --runtime ssh CPUQuota=");
+}
+
 pub fn interrupted(site: &Site) {
     let count = |args: &str, result: &str| {
         let lines: Vec<String> = site.with_kills(&site.etcd_line(args), "etcd: ");

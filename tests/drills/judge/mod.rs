@@ -32,6 +32,16 @@ impl Site {
         self.ask(0, "remember", "").expect(0);
     }
 
+    /// Takes the hosts and objects as they are now for the right ones.
+    pub fn accept_setup(&self) {
+        self.ask(60, "hosts begin", "").expect(0);
+    }
+
+    /// Waits until these checks hold. It is for a setup, so a failure is not that of a plugin.
+    pub fn holds(&self, checks: &str) {
+        self.ask(240, checks, "").expect(0);
+    }
+
     /// Records the objects that have to stay as they are, and writes a marker.
     pub fn begin(&self) {
         self.ask(60, "begin", "").expect(0);

@@ -1,12 +1,15 @@
 # The checks of judge.sh that compare objects and hosts with their records.
 
-remember() {
+hosts() {
 	local name part
-	mkdir -p "$before"
-	host cp1 tar -cC /etc/kubernetes/pki/etcd ca.crt healthcheck-client.{crt,key} | tar -xC "$BED" || return
 	for name in $HOSTS; do
 		for part in site keys units; do "${part}_of" "$name" >"$before/$name.$part" || return; done
 	done
+}
+
+remember() {
+	mkdir -p "$before"
+	host cp1 tar -cC /etc/kubernetes/pki/etcd ca.crt healthcheck-client.{crt,key} | tar -xC "$BED" && hosts || return
 	kubectl create namespace judge && kubectl create configmap marker && kubectl create secret generic marker || return
 	# A policy without pods. Flannel, which drills install on a bare cluster, would ignore it.
 	[ "$SHAPE" = bare ] || kubectl -n records create -f - <<-YAML || return
@@ -60,7 +63,7 @@ units_of() {
 
 # The content of the authorities, and the mode and owner of all files. kubeadm init and join give sa.pub different modes.
 keys_of() {
-	host "$1" sh -c 'cd /etc/kubernetes && find pki -name "*ca.*" -o -name "sa.*" | xargs -r md5sum
+	host "$1" sh -c 'cd /etc/kubernetes && find -H pki -name "*ca.*" -o -name "sa.*" | xargs -r md5sum
 		find -L pki *.conf /var/lib/kubelet/pki/kubelet-client-current.pem -type f ! -name sa.pub -printf "%m %u %p\n"'
 }
 

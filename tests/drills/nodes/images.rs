@@ -116,15 +116,16 @@ pub fn full_disk(site: &Site) {
         ("cp1", site.etcd_line("recover --yes")),
     ] {
         site.sh(node, SMALL_DISK);
-        add_images(|words| site.cluster.host(node).command(words), &["large"]);
+        add_images(|words| site.cluster.host(node).command(words), &["large", "old"]);
         site.sh(
             node,
             "cd /var/lib/containerd; systemctl stop kubelet; cat /dev/zero >filler || truncate -s -2M filler",
         );
-        site.run(&line)
+        site.run(&format!("{line} --keep-image=old"))
             .expect(0)
             .says("the disk at /var/lib/containerd is full")
             .says("pruned: 1 image of");
+        site.sh(node, "ctr -n k8s.io images ls -q | grep /old");
         site.sh(node, LARGE_DISK);
     }
 }

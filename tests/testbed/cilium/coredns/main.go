@@ -1,9 +1,10 @@
-// CoreDNS with only the plugins of kubeadm's Corefile, and `template` for the name server of the hosts. That saves the SDKs of
-// three clouds.
+// CoreDNS with only the plugins of kubeadm's Corefile, `template` for the name server of the hosts, and `bind` for a cache on
+// a node. That saves the SDKs of three clouds.
 package main
 
 import (
 	"github.com/coredns/coredns/coremain"
+	_ "github.com/coredns/coredns/plugin/bind"
 	_ "github.com/coredns/coredns/plugin/cache"
 	_ "github.com/coredns/coredns/plugin/errors"
 	_ "github.com/coredns/coredns/plugin/forward"
