@@ -123,6 +123,8 @@ pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
     let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.now() - at < BRIEFLY);
     let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
         ("inactive", _) => (State::Stopped, "is stopped"),
+        // etcd waits for the watches of its clients at a stop, until systemd kills it.
+        ("failed", _) if part == ETCD_UNIT && unit.get("Result") == "timeout" => (State::Stopped, "is stopped"),
         ("failed", _) | (_, "auto-restart") => (State::Down, "does not start"),
         ("active" | "reloading", _) if !is_new_try => return frozen(own, link, part),
         _ => (State::Starting, "has not finished its start"),

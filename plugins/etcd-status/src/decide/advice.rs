@@ -160,6 +160,6 @@ pub fn restore(layout: Layout, name: &str, peer_url: &str, data: Option<&str>) -
         ),
     ];
     let of_installer: Option<String> = by_playbook(layout, Job::RestoreEtcd)
-        .map(|how| format!("{how}, with the lost members in the group broken_etcd; or by hand:"));
+        .map(|how| format!("{how}, with the lost members in the group broken_etcd, and for a snapshot -e etcd_snapshot=FILE; or by hand:"));
     of_installer.into_iter().chain(by_hand).collect()
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use upkeep::{
     Error, Result,
     health::{Link, Outlook, Repair, Swap},
+    installer::ETCD_SERVICE,
 };
 
 use super::{Node, Planner, Task, restarts::with_old_certificates};
@@ -48,10 +49,9 @@ impl Planner<'_> {
             Repair::Resume(..) | Repair::RestoreCa | Repair::PruneImages(_) => fault.repair.clone(),
             _ => None,
         });
-        for repair in of_fault
-            .into_iter()
-            .chain(plane.health.disabled.iter().cloned().map(Repair::Enable))
-        {
+        // A boot starts an enabled unit, so that of etcd needs the checks of a start.
+        let disabled = plane.health.disabled.iter().filter(|unit| *unit != ETCD_SERVICE.unit);
+        for repair in of_fault.into_iter().chain(disabled.cloned().map(Repair::Enable)) {
             self.once(node, Task::Repair(repair));
         }
     }
