@@ -28,20 +28,19 @@ fn nothing_is_found_where_all_is_well() {
 #[test]
 fn an_unread_node_keeps_its_member() {
     let mut three = Three::default();
+    for sample in &mut three.facts.samples {
+        sample.local_list = Some(Ok(three.list.clone()));
+    }
     let mut refused = Sample::new("10.0.0.3:2379".to_owned(), Via::Flag);
     refused.status = Some(Err(Fault::ConnectionRefused));
     *three.sample(3) = refused;
+    let hint = |three: &Three| {
+        let mut findings = crate::decide::decide(&three.facts).findings.into_iter();
+        findings.find(|one| one.id == "Q2").unwrap().hint.unwrap()
+    };
+    assert!(hint(&three).contains("remove"));
     three.facts.machines = vec![machine(3, Err(HostError::TimedOut(Evidence::default())))];
-    let hints: Vec<String> = three
-        .diagnose()
-        .findings
-        .into_iter()
-        .filter_map(|one| one.hint)
-        .collect();
-    assert!(
-        hints[0].starts_with("keep cp3") && !hints.concat().contains("remove"),
-        "{hints:?}"
-    );
+    assert!(hint(&three).starts_with("keep cp3") && !hint(&three).contains("remove"));
 }
 
 /// Programs take the first finding for the worst one.
