@@ -247,7 +247,8 @@ fn help_of_all_flags() {
               With --rejoin: join as a control plane node, if the cluster no longer shows the role
 
           --keep-image <PATTERN>
-              With --prune-images: keep images with such a name, where * is any text; can be repeated
+              With --prune-images or --repair: keep images with such a name, where * is any text; can be
+              repeated
 
           --ignore-preflight-errors <CHECK>
               Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint,
