@@ -61,7 +61,8 @@ fn q2_a_dead_member_has_a_row() {
         .says(
             "WARN Q2  the next failure stops all writes: 2 of 3 voters are healthy, the quorum is 2; not healthy: cp3",
         )
-        .says("kubectl etcd-status remove ");
+        .says("kubectl etcd-status explain Q2")
+        .says_nothing_of("etcd-status remove");
     let seen = document(&etcd);
     assert_eq!(row(&seen, "cp3")["state"], "Down");
 }

@@ -23,7 +23,7 @@ use crate::{
     access::{Access, Look},
     facts::Databases,
     options::{Consent, Extras},
-    plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, plan},
+    plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, await_unread, plan},
     render::operation::{self as render, Report},
 };
 
@@ -252,8 +252,9 @@ impl<'a> Runner<'a> {
         self.note_working();
         let planned: Result<Plan> = plan(goal, &self.cluster(), &self.history);
         // The steps of a node that is unread now are missing, not done.
-        if !planned.as_ref().is_ok_and(|plan| !plan.steps.is_empty())
-            && let Some(wait) = self.await_unread()?
+        if matches!(self.operation, Operation::Recover)
+            && !planned.as_ref().is_ok_and(|plan| !plan.steps.is_empty())
+            && let Some(wait) = await_unread(&self.look.facts.machines, &self.confirmed, self.history.elapsed)?
         {
             return Ok(Some(wait));
         }
@@ -266,23 +267,6 @@ impl<'a> Runner<'a> {
             .caused_by(render::verdict(&self.look.diagnosis))
             .hint("before you continue, see the new risk with --dry-run=client")),
             None => Ok(self.plan.steps.first().cloned()),
-        }
-    }
-
-    /// A wait for a node that `recover` has planned to change, and that SSH no longer reads.
-    fn await_unread(&self) -> Result<Option<Step>> {
-        let is_planned = |node: &str| {
-            let mut steps = self.confirmed.iter();
-            steps.any(|step| step.member == node && matches!(step.action, Action::OnNode(_)))
-        };
-        let mut machines = self.look.facts.machines.iter();
-        let unread = machines.find_map(|machine| machine.local.as_ref().err().filter(|_| is_planned(&machine.node)));
-        let (Some(why), Operation::Recover) = (unread, self.operation) else {
-            return Ok(None);
-        };
-        match self.history.elapsed < LONG_WAIT * 2 {
-            true => Ok(Some(Step::wait(&why.evidence().node, "answers by SSH"))),
-            false => Err(Error::from(why.clone()).with_exit(Exit::Incomplete)),
         }
     }
 

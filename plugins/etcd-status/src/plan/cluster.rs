@@ -342,6 +342,21 @@ impl Node {
         flag(&self.manifest()?.command, name)
     }
 
+    /// Why its member would form a cluster of its own.
+    pub fn why_not_start(&self) -> Option<&'static str> {
+        let is_on = |value: Option<&str>| value.is_some_and(|value| value != "false");
+        let lacks_mount = |manifest: &Manifest| manifest.has_mapped_data && manifest.data.is_none();
+        if self.local.has_service() && is_on(self.local.flag("force-new-cluster")) {
+            Some("its settings have force-new-cluster")
+        } else if is_on(self.flag("force-new-cluster")) {
+            Some("its manifest has --force-new-cluster")
+        } else if self.manifest().is_some_and(lacks_mount) {
+            Some("its manifest mounts no folder of the node at --data-dir")
+        } else {
+            (!self.local.has_data()).then_some("its data are missing, or their disk is not mounted")
+        }
+    }
+
     pub fn peer_url(&self) -> Option<&str> {
         self.flag("initial-advertise-peer-urls")
     }

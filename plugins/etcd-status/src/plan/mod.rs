@@ -21,6 +21,7 @@ mod step;
 mod survivors;
 #[cfg(test)]
 mod tests;
+mod unread;
 
 use std::time::Duration;
 
@@ -33,6 +34,7 @@ pub use self::{
     cluster::{Cluster, Node},
     goal::{Goal, NewMember, Operation, Snapshot, Source},
     step::{Action, Issued, Step, Task},
+    unread::await_unread,
 };
 use crate::decide::own_command;
 

@@ -168,18 +168,13 @@ impl Planner<'_> {
     }
 
     fn may_start(&mut self, node: &Node) -> bool {
-        let Some(manifest) = node.manifest() else { return false };
+        if node.manifest().is_none() {
+            return false;
+        }
         if node.local.is_running && node.local.manifest().is_some() {
             return true;
         }
-        let danger = if node.flag("force-new-cluster").is_some_and(|value| value != "false") {
-            Some("its manifest has --force-new-cluster")
-        } else if manifest.has_mapped_data && manifest.data.is_none() {
-            Some("its manifest mounts no folder of the node at --data-dir")
-        } else {
-            (!node.local.has_data()).then_some("its data are missing, or their disk is not mounted")
-        };
-        if let Some(why) = danger {
+        if let Some(why) = node.why_not_start() {
             self.plan
                 .notes
                 .push(format!("etcd is not started on node {}: {why}", node.name));

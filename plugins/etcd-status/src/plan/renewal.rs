@@ -58,9 +58,12 @@ impl Planner<'_> {
         if self.defect_of_ca(node, leaf.ca).is_some() {
             return None;
         }
-        Some(match self.kubelet_obstacle(node).filter(|_| leaf.name == KUBELET) {
-            Some(why) => format!("the kubelet would not start again: {why}"),
-            None => "its etcd member is removed, or cannot start".to_owned(),
+        if let Some(why) = self.kubelet_obstacle(node).filter(|_| leaf.name == KUBELET) {
+            return Some(format!("the kubelet would not start again: {why}"));
+        }
+        Some(match node.manifest().and(node.why_not_start()) {
+            Some(why) => format!("its etcd member must not start: {why}"),
+            None => "recover leaves this node out, probably because it has no started etcd member".to_owned(),
         })
     }
 }

@@ -5,7 +5,7 @@ use upkeep::{
     installer::ETCD_SERVICE,
 };
 
-use super::{Node, Planner, Task, cluster::Peer, recover::STARTING};
+use super::{Planner, Task, cluster::Peer, recover::STARTING};
 
 impl Planner<'_> {
     /// Starts the stopped ones, and enables the disabled ones. Returns the nodes whose member is worth a wait.
@@ -24,7 +24,7 @@ impl Planner<'_> {
             if is_removed || needs_user {
                 continue;
             }
-            if let Some(why) = danger(&node) {
+            if let Some(why) = node.why_not_start() {
                 let note = format!("etcd is not started on node {}: {why}", node.name);
                 self.plan.notes.extend((!node.local.is_running).then_some(note));
                 continue;
@@ -45,16 +45,4 @@ impl Planner<'_> {
         }
         starting
     }
-}
-
-/// Such a member would form a cluster of its own.
-fn danger(node: &Node) -> Option<&'static str> {
-    if node
-        .local
-        .flag("force-new-cluster")
-        .is_some_and(|value| value != "false")
-    {
-        return Some("its settings have force-new-cluster");
-    }
-    (!node.local.has_data()).then_some("its data are missing, or their disk is not mounted")
 }

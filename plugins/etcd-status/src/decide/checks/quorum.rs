@@ -84,6 +84,8 @@ fn start<'a>(rows: impl Iterator<Item = &'a Row>) -> String {
     steps.join("; ")
 }
 
+const IF_LOST: &str = "for a machine that is lost for good, see 'kubectl etcd-status explain Q2'";
+
 /// Q2: exactly as many healthy voters as the quorum.
 pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let margin = context.rows.margin();
@@ -107,9 +109,13 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
     findings.push(match down.as_slice() {
         [] => finding,
         rows if rows.iter().any(|row| context.is_unread(row)) => finding.hint(format!(
-            "keep {} while its node is unread, and follow the hint of W4; for a machine that is lost for good, see 'kubectl etcd-status explain Q2'",
+            "keep {} while its node is unread, and follow the hint of W4; {IF_LOST}",
             names(rows.iter().copied())
         )),
+        rows if context.facts.machines.is_empty() => finding.hint(context.for_members(format!(
+            "{}; --sudo reads on the node why it is down; {IF_LOST}",
+            start(rows.iter().copied())
+        ))),
         rows => {
             let id = match rows {
                 [one] => context.id_to_remove(one),

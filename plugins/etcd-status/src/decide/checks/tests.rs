@@ -38,7 +38,7 @@ fn an_unread_node_keeps_its_member() {
         let mut findings = crate::decide::decide(&three.facts).findings.into_iter();
         findings.find(|one| one.id == "Q2").unwrap().hint.unwrap()
     };
-    assert!(hint(&three).contains("remove"));
+    assert!(hint(&three).starts_with("start cp3; --sudo") && !hint(&three).contains("remove"));
     three.facts.machines = vec![machine(3, Err(HostError::TimedOut(Evidence::default())))];
     assert!(hint(&three).starts_with("keep cp3") && !hint(&three).contains("remove"));
 }
