@@ -253,7 +253,10 @@ async fn read_all(
 }
 
 fn waiting(cli: &Cli, names: &str) -> String {
-    format!("waiting for {names}, for up to {} each", human_duration(cli.timeout))
+    format!(
+        "waiting for {names}; each may be silent for {}",
+        human_duration(cli.timeout)
+    )
 }
 
 /// Reads all nodes at the same time. [`Hosts`] limits how many.

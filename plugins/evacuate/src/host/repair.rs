@@ -281,8 +281,13 @@ impl<'a> Target<'a> {
             );
         }
         if work.run.begin(None).await?.is_none() {
+            let limit: &str = if diagnosis.notes.is_empty() {
+                ""
+            } else {
+                " in the parts that were read"
+            };
             work.ui.paragraph(&format!(
-                "node/{name} is Ready, and shows no fault; a dry run tests no new pod"
+                "node/{name} is Ready, and shows no fault{limit}; a dry run tests no new pod"
             ));
             return Ok(());
         }
