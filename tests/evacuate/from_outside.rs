@@ -191,12 +191,6 @@ fn run_enforces_the_dry_run_and_the_refusals() {
 
 #[test]
 fn a_failed_roll_says_which_node_stays_cordoned() {
-    // A debug build of a whole roll needs the stack of a main thread.
-    let thread = std::thread::Builder::new().stack_size(8 << 20);
-    thread.spawn(fail_a_roll).unwrap().join().unwrap();
-}
-
-fn fail_a_roll() {
     let place = Place::new("roll-fails");
     let (ui, printed) = Ui::captured();
     let error = connected(&place, async |connection, _| {

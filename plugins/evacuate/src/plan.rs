@@ -76,7 +76,7 @@ pub struct NodeResult {
 /// A node does not exist, the API server does not respond or refuses the cordon, or permissions are missing.
 pub async fn plan(connection: &Connection, options: Options, ui: &Ui) -> Result<Plan> {
     let time = Time::new(options.timeout);
-    Plan::make(connection, options, None, &Identity::current(), time, ui).await
+    Box::pin(Plan::make(connection, options, None, &Identity::current(), time, ui)).await
 }
 
 impl Plan {
@@ -358,9 +358,9 @@ impl Plan {
             Box::new(Lines::new(ui, options.allowed.skip_deleted_after, quiet))
         };
         let driven = driver.drive(&mut state, time.began, time.base, watcher.as_mut());
-        let ended = driven.await;
+        let ended = Box::pin(driven).await;
         drop(watcher);
-        let exit = after.show(&state, &ended, time.left()).await?;
+        let exit = Box::pin(after.show(&state, &ended, time.left())).await?;
         let nodes = state.node_rows().into_iter().map(|node| NodeResult {
             name: node.name,
             state: node.state,
@@ -396,7 +396,9 @@ async fn gathered(
         Ok((release, version.map_err(|error| connection.explain(&error))?))
     };
     let reading = async {
-        let (facts, (release, support)) = try_join(gather::gather(connection, options, locks), support).await?;
+        // Without optimisation, each caller has several copies of a future on its stack, and a thread has only 2 MiB.
+        let facts = Box::pin(gather::gather(connection, options, locks));
+        let (facts, (release, support)) = try_join(facts, support).await?;
         Ok((Facts { release, ..facts }, support))
     };
     let mut reading = std::pin::pin!(reading);

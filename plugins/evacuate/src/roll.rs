@@ -158,7 +158,7 @@ impl Roll<'_> {
         for options in self.batches(&self.evacuated().await?) {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
-            let mut plan = self.plan_for(options, permit.identity(), ui).await?;
+            let mut plan = Box::pin(self.plan_for(options, permit.identity(), ui)).await?;
             plan.set_part(is_part);
             plan.confirm_part(ui).await?;
             if let Err(error) = permit.check().await {
@@ -168,7 +168,7 @@ impl Roll<'_> {
                 });
             }
             // The engine has surges to undo.
-            let run = permit.finishing(with_step(plan, ui, &step)).await?;
+            let run = permit.finishing(Box::pin(with_step(plan, ui, &step))).await?;
             if run.exit != Exit::Refused {
                 permit.mark_begun();
             }
