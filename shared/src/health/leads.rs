@@ -203,10 +203,12 @@ fn latest_file(own: &Reading, part: Part) -> Option<(i64, String)> {
 /// A wrong setting of the kubelet or the runtime can first show in another part, and one of the API server in its clients.
 pub(super) fn changed_last(case: &Case<'_>) -> Part {
     let own: &Reading = case.own;
+    // A node that lacks only its pod network has working servers.
+    let is_of_client: bool = case.symptom.link > Link::Etcd && case.symptom.link != Link::PodNetwork;
     let servers = own
         .static_pods()
         .into_iter()
-        .filter(|part| !CONTROLLERS.contains(part) && case.symptom.link > Link::Etcd);
+        .filter(|part| !CONTROLLERS.contains(part) && is_of_client);
     let parts = own
         .runtimes()
         .into_iter()

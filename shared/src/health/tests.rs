@@ -177,6 +177,22 @@ fn a_slow_answer_is_no_rejection() {
 }
 
 #[test]
+fn a_new_manifest_is_no_guess_for_the_pod_network() {
+    let edit = |node: Recorded, question: &str| {
+        let question: String = format!("{question} /etc/kubernetes/manifests/etcd.yaml");
+        node.replace(&question, "1798756465 ", "1798759465 ")
+    };
+    let node: Recorded = edit(edit(Recorded::open("control-plane"), "file"), "path");
+    let view = View {
+        pod_failure: Some("no sandbox".to_owned()),
+        ..View::default()
+    };
+    let fault: Fault = Diagnosis::of(&node.own, &node.others, &view).fault.unwrap();
+    assert_eq!(fault.link, Link::PodNetwork);
+    assert!(!fault.text().contains("etcd.yaml"), "{fault:?}");
+}
+
+#[test]
 fn a_node_without_curl_is_not_healthy() {
     let diagnosis: Diagnosis = Recorded::open("control-plane").set("program curl", "").diagnose();
     assert!(diagnosis.unread.unwrap().contains("curl"));
