@@ -9,16 +9,13 @@ PACKAGES := $(addprefix -p kubectl-,$(PLUGINS))
 PROGRAMS := $(addprefix kubectl-,$(subst -,_,$(PLUGINS)))
 
 # With the real commit in `--version`, each commit would compile all plugins again. `make dist` checks the real one.
-demo demo-finalize demo-etcd demo-nodes test test-ignored drill test-kernels timed unit lint platforms fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
+demo demo-cni demo-finalize demo-etcd demo-nodes test test-random test-ignored drill test-kernels timed unit lint platforms fuzz examples finalizers: export UPKEEP_COMMIT ?= 000000000000
 export PROPTEST_RNG_SEED ?= 1
 export CARGO
 
-# The servers of another release, and those of the demo, have their own folders of links.
-export KUBE
-ifdef KUBE
-export TESTBED_BIN := $(CURDIR)/target/testbed/bin-$(KUBE)
-endif
-demo demo-etcd demo-nodes: export TESTBED_BIN ?= $(CURDIR)/target/testbed/bin-demo
+# The demo and the main tests take Kubernetes from a package. Each other release has its own folder of links.
+test-all test-ignored drill bench timed examples: export KUBE := newest
+export TESTBED_BIN ?= $(CURDIR)/target/testbed/bin$(if $(KUBE),-$(KUBE))
 
 # Gets the servers of one part of the test bed while a second command runs, and waits for both. Unlike a job in the
 # background, both sides of a pipe end with Ctrl-C. The progress bar of Cargo would mix with the other lines.
@@ -26,16 +23,22 @@ beside = CARGO_TERM_PROGRESS_WHEN=never bash -o pipefail -c 'tests/testbed/build
 program = $(CARGO) build --locked --workspace --bin
 
 .DEFAULT_GOAL := help
-.PHONY: help cargo demo demo-finalize demo-etcd demo-nodes timed test test-all test-ignored drill test-kernels unit build lint platforms bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
+.PHONY: help cargo demo demo-cni demo-finalize demo-etcd demo-nodes timed test test-all test-random test-ignored drill test-kernels unit build lint platforms bench fuzz gate testbed krew-install install uninstall dist reproduce krew bump examples finalizers clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: cargo ## Show the plugins on a temporary control plane
 	@echo "Building kubectl evacuate and a control plane. On two cores, the first build"
-	@echo "takes about 9 minutes with micromamba or conda, and longer without."
+	@echo "takes about 8 minutes with micromamba or conda, and longer without."
 	@$(call beside,demo,$(program) kubectl-evacuate --bin demo)
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
+
+# Only its last part, which changes this machine. Without a question: make demo-cni CONSENT=yes
+demo demo-cni: export UPKEEP_DEMO_CONSENT := $(CONSENT)
+demo-cni: cargo
+	@$(call beside,demo,$(program) demo)
+	@"$${CARGO_TARGET_DIR:-target}/debug/demo" cni
 
 # The demo builds these when it gets there.
 demo-finalize:
@@ -52,10 +55,12 @@ demo-nodes:
 test: cargo ## Run the main tests, most of them against real servers
 	@tests/run.sh $(TEST)
 
-# The second part also runs after a failure, so that one run shows all.
+# Each part also runs after a failure, so that one run shows all.
 test-all: ## Run all tests: also the long ones, 100,000 random cases and Velero (as root)
-	@UPKEEP_ORDERS=100000 $(MAKE) --no-print-directory test TEST=--; code=$$?; \
-	$(MAKE) --no-print-directory test-ignored && exit $$code
+	@code=0; for part in "test TEST=--" test-random test-ignored; do $(MAKE) --no-print-directory $$part || code=$$?; done; exit $$code
+
+test-random: cargo
+	@UPKEEP_ORDERS=100000 $(CARGO) test --locked --profile random --lib -p kubectl-evacuate -p kubectl-etcd-status -- engine:: plan::
 
 # One at a time, because a cluster needs the whole machine.
 test-ignored: cargo

@@ -69,7 +69,7 @@ report_skips() {
 }
 
 # Only these two plugins run on other releases of Kubernetes.
-[ -z "${KUBE:-}" ] || [ $is_short = 0 ] || set -- --test evacuate --test finalize
+[[ ${KUBE:-} != 1.* ]] || [ $is_short = 0 ] || set -- --test evacuate --test finalize
 # The servers of the named test programs, or of all.
 mapfile -t parts < <(grep -oP -- '--test[ =]\K\S+' <<<"$*" | sed -E '/^(evacuate|finalize)$/!s/.*/test/')
 [ $# -gt 0 ] || parts=(main)

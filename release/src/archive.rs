@@ -16,6 +16,9 @@ pub struct Entry {
     pub is_program: bool,
 }
 
+/// The programs of a release are far smaller. The best compression of a debug build would take minutes.
+const LARGE: usize = 32 << 20;
+
 /// Writes a `.tar.gz`. `time` is in seconds since 1970.
 ///
 /// # Errors
@@ -26,9 +29,15 @@ pub fn write(path: &Path, mut entries: Vec<Entry>, time: u64) -> Result<()> {
         let is_plain = !entry.name.starts_with('/') && !entry.name.contains("..") && !entry.name.is_empty();
         ensure!(is_plain, "{:?} is not a valid file name in an archive", entry.name);
     }
+    let is_large: bool = entries.iter().any(|entry| entry.content.len() > LARGE);
+    let level: Compression = if is_large {
+        Compression::fast()
+    } else {
+        Compression::best()
+    };
     let written = || -> Result<()> {
         // The gzip header has no name and no time.
-        let file = GzBuilder::new().write(File::create(path)?, Compression::best());
+        let file = GzBuilder::new().write(File::create(path)?, level);
         let mut builder = tar::Builder::new(file);
         for entry in &entries {
             let mut header = tar::Header::new_ustar();

@@ -24,6 +24,7 @@ use std::{
     collections::BTreeSet,
     env,
     fs::{self, File},
+    os::unix::process::CommandExt as _,
     path::{Path, PathBuf},
     process::{Command, ExitCode, Stdio},
     time::Instant,
@@ -41,6 +42,7 @@ use crate::{
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
     let result = match Vec::from_iter(args.iter().map(String::as_str))[..] {
+        _ if env::var_os("TESTBED_BIN").is_none() => with_newest_servers(&args),
         ["--on", seat, folder, name] => one(seat, folder, name),
         [clusters, drills, continues] => all(clusters, drills, !continues.is_empty()),
         _ => Err(anyhow::anyhow!(
@@ -50,6 +52,13 @@ fn main() -> ExitCode {
     result
         .inspect_err(|error| eprintln!("error: {error:#}"))
         .map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
+}
+
+/// Starts this program again with the folder of servers that `make drill` gives it.
+fn with_newest_servers(args: &[String]) -> Result<()> {
+    let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/testbed/bin-newest");
+    let mut again = Command::new(env::current_exe()?);
+    Err(again.args(args).env("TESTBED_BIN", folder).exec().into())
 }
 
 fn one(seat: &str, folder: &str, name: &str) -> Result<()> {
@@ -80,7 +89,7 @@ fn choose(clusters: &str, drills: &str) -> Result<Vec<(&'static str, &'static Dr
         .split_whitespace()
         .find(|word| DRILLS.iter().all(|drill| drill.name != *word))
     {
-        bail!("unknown drill {word}; docs/drills.md lists them");
+        bail!("unknown drill {word}; docs/contributing/drills.md lists them");
     }
     let has =
         |words: &str, cluster: &str| words.is_empty() || words.split_whitespace().any(|word| is_part(word, cluster));
@@ -93,7 +102,7 @@ fn choose(clusters: &str, drills: &str) -> Result<Vec<(&'static str, &'static Dr
     );
     ensure!(
         !chosen.is_empty(),
-        "these drills do not run on these clusters; docs/drills.md lists them"
+        "these drills do not run on these clusters; docs/contributing/drills.md lists them"
     );
     Ok(chosen)
 }

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Builds the real servers of the test bed, each once, and links them into target/testbed/bin.
+# Gets the real servers of the test bed, each once, and links them into target/testbed/bin.
 #
-# The folder of each program is named after its module files and flags. So a second run builds nothing, and after a change of
-# a go.mod only its programs are built again. If a suitable program is installed, the script uses that: first from
-# $KUBEBUILDER_ASSETS, then from PATH.
+# A suitable installed program is used: from $KUBEBUILDER_ASSETS, or from PATH. Otherwise Kubernetes comes from conda-forge,
+# and the others from their source. The folder of a built program is named after its module files and flags. So a second
+# run builds nothing, and after a change of a go.mod only its programs are built again.
 #
-#   TESTBED_FORCE_BUILD=1   build all programs, even if they are installed
-#   KUBE=1.20               take that release of the control plane from conda-forge
+#   TESTBED_FORCE_BUILD=1   build all programs, even if they are installed or have a package
+#   KUBE=newest             build the newest Kubernetes, and link into bin-newest; the parts for drills always do
+#   KUBE=1.20               take that release of the control plane from conda-forge, and link into bin-1.20
 #   TESTBED_BIN=FOLDER      link the programs there
 #
 # Without an argument, it builds what all tests need, but not the drills. Arguments choose other parts:
@@ -24,11 +25,11 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 bed=$(cd "$here/../.." && pwd)/target/testbed
 store=$bed/store
-bin=${TESTBED_BIN:-$bed/bin}
 min_free_mib=4096
 
-# The demo takes the newest release of conda-forge, unless the next one is built already.
-demo_kube=1.34.3
+# The newest release of conda-forge. Its other packages do not fit: etcd is too old, the CNI plugin portmap lacks the back
+# end nftables, and runc finds its libseccomp only at a path that the hosts lack.
+packaged_kube=1.34.3
 old_kube=1.23.6
 kube=v1.36.3
 kube_flags="-s -w -X k8s.io/component-base/version.gitVersion=$kube"
@@ -142,18 +143,25 @@ installed() { # name, version text; prints the path of a suitable program
 conda=$(command -v micromamba || command -v mamba || command -v conda || echo "${MAMBA_EXE:-${CONDA_EXE:-}}")
 
 downloaded() { # name of a program of Kubernetes, release; prints its path
-	local packages=(kubernetes-server kubernetes-client) prefix log
-	[[ " $control_plane " == *" $1 "* ]] || packages=(kubernetes-node)
-	prefix=$store/${packages[0]}-$2
+	local packages=("kubernetes-node=$2") prefix log
+	[[ " $control_plane " != *" $1 "* ]] || packages=("kubernetes-server=$2" "kubernetes-client=$2")
+	prefix=$store/${packages[0]/=/-}
 	if [ ! -e "$prefix/complete" ]; then
 		[ -n "$conda" ] || return 1
-		say "downloading ${packages[*]} $2 from conda-forge, once (about a minute)"
+		say "downloading ${packages[0]/=/ } from conda-forge, once"
 		rm -rf "$prefix"
 		log=$("$conda" create --yes --quiet --no-deps --prefix "$prefix" --override-channels --channel conda-forge \
-			"${packages[@]/%/=$2}" 2>&1) || { tail -n 8 <<<"$log" >&2 && return 1; }
+			"${packages[@]}" 2>&1) || { tail -n 8 <<<"$log" >&2 && return 1; }
 	fi
 	touch "$prefix/complete" "$prefix"
 	echo "$prefix/bin/$1"
+}
+
+# One failed download is enough.
+give_up_package() {
+	[ -z "$conda" ] || say "warning: cannot download Kubernetes from conda-forge: it is built from source"
+	packaged_kube=
+	return 1
 }
 
 # The links are relative, so that the folder can move.
@@ -303,11 +311,14 @@ prepare_etcd_faults() {
 	install_tool strace strace "slow down the disks of etcd members"
 }
 
-[[ ${KUBE:-1.0} =~ ^1\.[0-9]+(\.[0-9]+)?$ ]] || die "invalid release KUBE=$KUBE" "use the form KUBE=1.23 or KUBE=1.23.6"
-[[ $kube. != "v${KUBE:-}".* ]] || KUBE=
+KUBE=${KUBE:-}
+[[ $KUBE =~ ^(|newest|1\.[0-9]+(\.[0-9]+)?)$ ]] || die "invalid release KUBE=$KUBE" "use the form KUBE=1.23, KUBE=1.23.6 or KUBE=newest"
+[[ ! " $* " =~ \ (new|old|cilium|velero|packages|previous)\  ]] || KUBE=newest
+bin=${TESTBED_BIN:-$bed/bin${KUBE:+-$KUBE}}
+[[ $kube. != "v$KUBE".* ]] || KUBE=newest
+[[ $KUBE != newest && -z ${TESTBED_FORCE_BUILD:-} ]] || packaged_kube=
 chosen=
 for part in "${@:-test}"; do
-	[[ $part == demo* ]] || demo_kube=
 	case $part in
 	demo | finalize) chosen+=" $control_plane" ;;
 	demo-etcd) chosen+=" etcd etcdctl" ;;
@@ -377,10 +388,13 @@ for program in "${programs[@]}"; do
 	IFS='|' read -r name folder package flags wanted tags <<<"$program"
 	is_chosen "$name" || continue
 	target=$store/$name-$(hash_of "$folder" "$flags" "$tags" "$package")/$name
-	if [ -n "${KUBE:-}" ] && [[ $folder == kubernetes && " $control_plane " == *" $name "* ]]; then
+	if [[ $KUBE == 1.* && $folder == kubernetes && " $control_plane " == *" $name "* ]]; then
 		found=$(downloaded "$name" "$KUBE") || die "cannot get Kubernetes $KUBE from conda-forge" \
 			"this needs micromamba or conda; 'micromamba search -c conda-forge kubernetes-server' lists the releases" \
 			"or build it first: tests/testbed/other-release.sh 1.MINOR.PATCH"
+		link "$found" "$name"
+	elif [[ -n $packaged_kube && $folder == kubernetes ]] && ! installed "$name" "$wanted" >/dev/null &&
+		{ found=$(downloaded "$name" "$packaged_kube") || give_up_package; }; then
 		link "$found" "$name"
 	elif [ -x "$target" ] && [ -z "${TESTBED_FORCE_BUILD:-}" ]; then
 		touch "${target%/*}"
@@ -388,11 +402,7 @@ for program in "${programs[@]}"; do
 	elif found=$(installed "$name" "$wanted"); then
 		[ "$(readlink "$bin/$name" || true)" = "$found" ] || say "using $found"
 		ln -sfn "$found" "$bin/$name"
-	elif [[ -n $demo_kube && $folder == kubernetes && -z ${TESTBED_FORCE_BUILD:-} ]] && found=$(downloaded "$name" "$demo_kube"); then
-		link "$found" "$name"
 	else
-		# One failed download is enough.
-		[ "$folder" != kubernetes ] || demo_kube=
 		missing+=("$name|$folder|$package|$flags|$target|$tags")
 	fi
 done

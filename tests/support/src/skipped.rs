@@ -16,7 +16,7 @@ pub fn skipped(reason: &str) {
     }
 }
 
-/// The minor release of the Kubernetes servers: 36, or that of `make test KUBE=1.20`.
+/// The minor release of the Kubernetes servers: 34, or that of `make test KUBE=1.20`.
 pub fn kube_minor() -> u32 {
     static MINOR: OnceLock<u32> = OnceLock::new();
     *MINOR.get_or_init(|| {

@@ -212,7 +212,7 @@ run() { # cluster, shape
 	local bed all pid
 	[ "$(id -u)" -eq 0 ] || die "the kubeadm cluster needs root"
 	bed=$(cd "$here/../../.." && pwd)/target/testbed
-	export CLUSTER=$1 SHAPE=$2 BIN=${TESTBED_BIN:-$bed/bin} HOSTS='cp1 w1 w2' ENDPOINT=
+	export CLUSTER=$1 SHAPE=$2 BIN=${TESTBED_BIN:-$bed/bin-newest} HOSTS='cp1 w1 w2' ENDPOINT=
 	[ "$SHAPE" != three ] || HOSTS='cp1 cp2 cp3 w1' ENDPOINT=10.77.0.1:6443
 	IMAGE=$(readlink -e "$BIN/host-$1") || die "the image of the hosts is missing: run 'tests/testbed/build.sh $1' first"
 	all=$(realpath "$bed")/kubeadm

@@ -25,6 +25,12 @@ const CHANGES: &str = "\
 
 fn main() -> Result<()> {
     let plugins = plugins()?;
+    if std::env::args().nth(1).is_some_and(|part| part == "cni") {
+        return cni(&plugins);
+    }
+    if !plugins.join("kubectl-evacuate").exists() {
+        bail!("kubectl-evacuate is not built: run 'make demo'");
+    }
     println!("Starting etcd, kube-apiserver, kube-controller-manager, kube-scheduler and three simulated nodes ...");
     let cluster = Cluster::try_start(Options::default())?;
     println!("Ready after {:.1} s.", cluster.startup_time().as_secs_f32());
@@ -38,48 +44,48 @@ fn main() -> Result<()> {
     // It is stuck only after some seconds, so this comes first.
     cluster.strand_namespace();
 
-    stage.say("node-1 runs six web pods (their budget keeps 4 available), a slow importer and a DaemonSet pod.");
+    say("node-1 runs six web pods (their budget keeps 4 available), a slow importer and a DaemonSet pod.");
     stage.kubectl("get pods -n shop -o wide --sort-by=.spec.nodeName")?;
-    stage.say("Show what an evacuation would do. This changes nothing.");
+    say("Show what an evacuation would do. This changes nothing.");
     stage.kubectl("evacuate --dry-run=client node-1")?;
-    stage.say("Evacuate node-1. 4 web pods stay available all the time, and evacuate waits for the slow pod.");
+    say("Evacuate node-1. 4 web pods stay available all the time, and evacuate waits for the slow pod.");
     stage.kubectl("evacuate node-1")?;
-    stage.say("node-1 has only its DaemonSet pod left, and gets no new pods.");
+    say("node-1 has only its DaemonSet pod left, and gets no new pods.");
     stage.kubectl("get nodes")?;
     stage.kubectl("get pods -n shop -o wide --sort-by=.spec.nodeName")?;
 
-    stage.say("node-2 runs a database with one pod, and its budget allows no eviction. evacuate names the budget.");
+    say("node-2 runs a database with one pod, and its budget allows no eviction. evacuate names the budget.");
     ns.deployment("database", 1, &Shape::new().prefers("node-2"));
     ns.pdb("database", json!({"minAvailable": 1}));
     ns.wait_pods_ready(11);
     stage.kubectl("evacuate --dry-run=client node-2")?;
     stage.kubectl("evacuate --timeout=10s node-2")?;
-    stage.say("With --surge, a second pod starts first. The old one is deleted when the new one is Ready.");
+    say("With --surge, a second pod starts first. The old one is deleted when the new one is Ready.");
     stage.kubectl("uncordon node-1")?;
     stage.kubectl("evacuate --surge node-2")?;
     stage.kubectl("get pods -n shop -o wide -l app=database")?;
-    stage.say("Restore both nodes.");
+    say("Restore both nodes.");
     stage.kubectl("evacuate --uncordon node-1 node-2")?;
     ns.statefulset("store", 1, &Shape::new().prefers("node-1"));
     ns.wait_pods_ready(12);
     cluster.kill_node("node-1");
-    stage.say("The machine of node-1 loses power. Its pods may still run, so evacuate needs a confirmation.");
+    say("The machine of node-1 loses power. Its pods may still run, so evacuate needs a confirmation.");
     stage.kubectl("evacuate node-1")?;
-    stage.say("Confirm that it is powered off. The node is deleted after the pod garbage collector has run.");
+    say("Confirm that it is powered off. The node is deleted after the pod garbage collector has run.");
     stage.kubectl("evacuate --powered-off --delete --yes node-1")?;
     ns.wait_pods_ready(11);
     stage.kubectl("get nodes")?;
     stage.kubectl("get pods -n shop -o wide -l app=store")?;
-    stage.say("Building kubectl finalize ...");
+    say("Building kubectl finalize ...");
     build("demo-finalize")?;
-    stage.say("The namespace legacy was deleted, but it stays Terminating. Show why.");
+    say("The namespace legacy was deleted, but it stays Terminating. Show why.");
     stage.kubectl("get namespace legacy")?;
     stage.kubectl("finalize ns legacy --dry-run=client")?;
-    stage.say("Fix it with the least force. The webhook is restored afterwards.");
+    say("Fix it with the least force. The webhook is restored afterwards.");
     stage.kubectl("finalize ns legacy --force-up-to=strip")?;
     etcd(&stage)?;
-    cni(&stage)?;
-    stage.say("Continue in another shell:");
+    cni(&plugins)?;
+    say("Continue in another shell:");
     println!("  export KUBECONFIG={}", cluster.kubeconfig().display());
     println!("  export PATH={}:$PATH", folders(&plugins, &cluster)?.join(":"));
     println!("  kubectl evacuate --dry-run=client node-3");
@@ -96,7 +102,7 @@ fn main() -> Result<()> {
 
 /// An etcd with three members and TLS: a fourth member never starts, then one fails.
 fn etcd(stage: &Stage<'_>) -> Result<()> {
-    stage.say("Building kubectl etcd-status and etcdctl ...");
+    say("Building kubectl etcd-status and etcdctl ...");
     build("demo-etcd")?;
     let etcd = Etcd::of(3);
     etcd.wait_healthy();
@@ -110,19 +116,19 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
         path: stage.path.clone(),
         ..*stage
     };
-    stage.say("As for etcdctl, ETCDCTL_ENDPOINTS, _CACERT, _CERT and _KEY name the connection.");
-    stage.say("The etcd of another cluster has three members with TLS. Show its health.");
+    say("As for etcdctl, ETCDCTL_ENDPOINTS, _CACERT, _CERT and _KEY name the connection.");
+    say("The etcd of another cluster has three members with TLS. Show its health.");
     stage.kubectl("etcd-status")?;
-    stage.say("A fourth member is added, but its machine never starts. etcdctl reports all endpoints as healthy.");
+    say("A fourth member is added, but its machine never starts. etcdctl reports all endpoints as healthy.");
     etcd.add_unstarted();
     stage.kubectl("etcd-status")?;
-    stage.say("One more failure would stop all writes. recover removes the member, and verifies the result.");
+    say("One more failure would stop all writes. recover removes the member, and verifies the result.");
     stage.kubectl("etcd-status recover --yes")?;
-    stage.say("A member hangs. etcd would accept a new voter now, and lose its quorum. The plugin refuses.");
+    say("A member hangs. etcd would accept a new voter now, and lose its quorum. The plugin refuses.");
     etcd.lead(1);
     etcd.member(3).server.stop();
     stage.kubectl(&format!("etcd-status add cp4 {} --yes", etcd.peer_url(4)))?;
-    stage.say("replace knows the safe order.");
+    say("replace knows the safe order.");
     stage.kubectl(&format!(
         "etcd-status replace cp3 cp4 {} --dry-run=client",
         etcd.peer_url(4)
@@ -130,24 +136,24 @@ fn etcd(stage: &Stage<'_>) -> Result<()> {
 }
 
 /// Two nodes with real kubelets, from which Calico is removed.
-fn cni(stage: &Stage<'_>) -> Result<()> {
+fn cni(plugins: &Path) -> Result<()> {
     if !is_root() {
-        stage.say("kubectl cni-purge is left out: its part runs real kubelets, which need root.");
+        say("kubectl cni-purge is left out: its part runs real kubelets, which need root.");
         return Ok(());
     }
-    stage.say("kubectl cni-purge needs real kubelets. This part changes your machine:");
+    say("kubectl cni-purge needs real kubelets. This part changes your machine:");
     println!("{CHANGES}");
     if !is_accepted()? {
         return Ok(());
     }
     build("demo-nodes")?;
     if let Some(reason) = Kubelet::obstacle(&CNI_TOOLS) {
-        stage.say(&format!(
+        say(&format!(
             "kubectl cni-purge is left out, because this machine cannot run real kubelets: {reason}."
         ));
         return Ok(());
     }
-    stage.say("Starting another cluster, with two real kubelets and Calico ...");
+    say("Starting another cluster, with two real kubelets and Calico ...");
     let hosts = Hosts::start(2);
     let cluster = Cluster::try_start(Options {
         kwok: false,
@@ -158,15 +164,19 @@ fn cni(stage: &Stage<'_>) -> Result<()> {
     cluster.run_web(2);
     let stage = Stage {
         cluster: &cluster,
-        path: format!("{}:{}", ssh_for(&hosts, &cluster)?.display(), stage.path),
+        path: format!(
+            "{}:{}",
+            ssh_for(&hosts, &cluster)?.display(),
+            search_path(plugins, &cluster)?
+        ),
         variables: Vec::new(),
     };
-    stage.say("Two pods use Calico. The configuration of ssh has the login for the nodes.");
+    say("Two pods use Calico. The configuration of ssh has the login for the nodes.");
     stage.kubectl("get pods -o wide")?;
     stage.kubectl("cni-purge list")?;
-    stage.say("Remove it: first the pods, then its agent, what it has on nodes, and its API objects.");
+    say("Remove it: first the pods, then its agent, what it has on nodes, and its API objects.");
     stage.kubectl("cni-purge calico --yes")?;
-    stage.say("No pod is Terminating. The new ones wait for the next CNI.");
+    say("No pod is Terminating. The new ones wait for the next CNI.");
     stage.kubectl("get pods -o wide")
 }
 
@@ -183,10 +193,15 @@ fn ssh_for(hosts: &Hosts, cluster: &Cluster) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Asks on a terminal. Elsewhere the announcement is enough.
+/// Without a terminal, only `CONSENT=yes` of make is a consent.
 fn is_accepted() -> Result<bool> {
-    if !(std::io::stdin().is_terminal() && std::io::stdout().is_terminal()) {
+    if std::env::var_os("UPKEEP_DEMO_CONSENT").is_some_and(|answer| answer == "yes") {
         return Ok(true);
+    }
+    if !(std::io::stdin().is_terminal() && std::io::stdout().is_terminal()) {
+        println!("# This part is left out, because there is no terminal to ask on. To run it:");
+        println!("  make demo-cni CONSENT=yes");
+        return Ok(false);
     }
     println!("Continue with this part? (y/N)");
     let mut answer = String::new();
@@ -228,11 +243,11 @@ struct Stage<'a> {
     variables: Vec<(String, String)>,
 }
 
-impl Stage<'_> {
-    fn say(&self, text: &str) {
-        println!("\n# {text}");
-    }
+fn say(text: &str) {
+    println!("\n# {text}");
+}
 
+impl Stage<'_> {
     /// Prints a kubectl command, and runs it with the real kubectl.
     fn kubectl(&self, arguments: &str) -> Result<()> {
         println!("$ kubectl {arguments}");
@@ -259,11 +274,7 @@ impl Stage<'_> {
 /// The folder with the plugins, which is that of this program.
 fn plugins() -> Result<PathBuf> {
     let program = std::env::current_exe()?;
-    let folder = program.parent().context("a program lies in a folder")?.to_owned();
-    if !folder.join("kubectl-evacuate").exists() {
-        bail!("kubectl-evacuate is not built: run 'make demo'");
-    }
-    Ok(folder)
+    Ok(program.parent().context("a program lies in a folder")?.to_owned())
 }
 
 fn folders(plugins: &Path, cluster: &Cluster) -> Result<Vec<String>> {
