@@ -1,4 +1,4 @@
-//! Which rooms of a plugin may use which: no import runs up (docs/development.md).
+//! Which rooms of a plugin may use which: no import runs up (docs/contributing/development.md).
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stderr)]
 
 use std::{

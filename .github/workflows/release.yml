@@ -135,7 +135,7 @@ jobs:
   publish:
     needs: [test, linux-windows, darwin, manifests]
     runs-on: ubuntu-24.04
-    # Its required reviewers approve each release: docs/release.md.
+    # Its required reviewers approve each release: docs/contributing/release.md.
     environment: release
     timeout-minutes: 15
     permissions:

@@ -1,4 +1,4 @@
-//! Builds releases. The Makefile calls it, see `docs/release.md`.
+//! Builds releases. The Makefile calls it, see `docs/contributing/release.md`.
 
 use std::{fs, path::PathBuf, process::ExitCode};
 

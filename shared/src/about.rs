@@ -2,7 +2,7 @@
 
 use std::{fmt, ops::RangeInclusive};
 
-/// The Kubernetes releases that get no warning. `docs/testing.md` names those on which the tests run.
+/// The Kubernetes releases that get no warning. `docs/contributing/testing.md` names those on which the tests run.
 pub const KUBERNETES: RangeInclusive<Minor> = Minor(1, 20)..=Minor(1, 37);
 
 /// A minor release of Kubernetes, `1.36`.

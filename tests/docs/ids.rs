@@ -69,6 +69,18 @@ fn findings_of_evacuate_are_explained() {
 }
 
 #[test]
+fn faults_of_a_node_are_explained() {
+    let code = sources(&root().join("shared/src/health"));
+    let mut values = found(r#"(?:Cause::new\(\s*|\bid: )"([a-z-]+)""#, &code);
+    values.extend(found(
+        r"(?m)^- id: (\S+)",
+        &read("shared/src/health/causes/messages.yaml"),
+    ));
+    values.extend(["id", "outlook", "lasts", "crashes", "settles", "open"].map(str::to_owned));
+    assert_eq!(explained(EVACUATE, "\n## Faults\n"), values);
+}
+
+#[test]
 fn states_of_evacuate_are_explained() {
     let code = read("plugins/evacuate/src/engine/states.rs");
     let states = found(r"(?m)^        ([A-Z][A-Za-z]+),$", &code);
