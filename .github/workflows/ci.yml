@@ -38,7 +38,7 @@ jobs:
       fail-fast: false
       matrix:
         target:
-          - test-all demo
+          - test-all demo CONSENT=yes
           - drill CLUSTER=new-single
           - drill CLUSTER=new-three
           - drill CLUSTER=new-bare
