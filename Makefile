@@ -30,7 +30,7 @@ help: ## List the targets
 
 demo: cargo ## Show the plugins on a temporary control plane
 	@echo "Building kubectl evacuate and a control plane. On two cores, the first build"
-	@echo "takes about 8 minutes with micromamba or conda, and longer without."
+	@echo "takes about 9 minutes with micromamba or conda, and longer without."
 	@$(call beside,demo,$(program) kubectl-evacuate --bin demo)
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
@@ -82,7 +82,7 @@ unit: ## Run the tests that need no server
 	@$(CARGO) test --locked --workspace --lib --bins --quiet
 
 build: ## Build the plugins in target/release
-	@echo "Building the four plugins. On two cores, the first build takes about 6 minutes."
+	@echo "Building the four plugins. On two cores, the first build takes about 13 minutes."
 	$(CARGO) build --locked --release $(PACKAGES)
 
 lint: ## Check the format, lints and code documentation
