@@ -102,6 +102,12 @@ impl<'a> Context<'a> {
         by_pod.or_else(by_address).or_else(by_name)
     }
 
+    /// Whether SSH has read the node of a member.
+    pub fn is_read(&self, row: &Row) -> bool {
+        let mut members = self.read().filter_map(|(machine, _)| self.member_on(machine));
+        members.any(|member| member.member.id == row.member.id)
+    }
+
     /// Whether SSH has tried the node of a member, and has not read it. It can be slow, and its data sound.
     pub fn is_unread(&self, row: &Row) -> bool {
         let unread = self.facts.machines.iter().filter(|machine| machine.local.is_err());

@@ -112,7 +112,7 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "keep {} while its node is unread, and follow the hint of W4; {IF_LOST}",
             names(rows.iter().copied())
         )),
-        rows if context.facts.machines.is_empty() => finding.hint(context.for_members(format!(
+        rows if !rows.iter().all(|row| context.is_read(row)) => finding.hint(context.for_members(format!(
             "{}; --sudo reads on the node why it is down; {IF_LOST}",
             start(rows.iter().copied())
         ))),

@@ -39,6 +39,10 @@ fn an_unread_node_keeps_its_member() {
         findings.find(|one| one.id == "Q2").unwrap().hint.unwrap()
     };
     assert!(hint(&three).starts_with("start cp3; --sudo") && !hint(&three).contains("remove"));
+    three.facts.machines = vec![machine(1, Ok(nodes::local(1)))];
+    assert!(!hint(&three).contains("remove"));
+    three.facts.machines = vec![machine(3, Ok(nodes::local(3)))];
+    assert!(hint(&three).contains("remove"));
     three.facts.machines = vec![machine(3, Err(HostError::TimedOut(Evidence::default())))];
     assert!(hint(&three).starts_with("keep cp3") && !hint(&three).contains("remove"));
 }
