@@ -13,6 +13,7 @@ pub mod discovery;
 pub mod endpoint;
 pub mod error;
 pub mod finding;
+pub mod firewall;
 pub mod health;
 pub mod images;
 pub mod input;

@@ -6,7 +6,7 @@ use serde::Serialize;
 use upkeep::{Exit, Result, args::DryRun, checks, client::log_to_stderr, ui::Ui};
 
 use crate::{
-    access::Access,
+    access::{Access, Examination},
     act::{self, snapshot},
     catalogue,
     cli::{Cli, Wanted},
@@ -105,8 +105,7 @@ async fn open(cli: &Cli, ui: &Ui) -> Result<Access> {
 }
 
 async fn status(cli: &Cli, access: &Access) -> (Facts, Diagnosis) {
-    access.examine_nodes(upkeep::health::Depth::Whole);
-    let (facts, diagnosis) = access.diagnose().await;
+    let (facts, diagnosis) = access.diagnose_with(Examination::Whole).await;
     (facts, diagnosis.filtered(&cli.only, &cli.skip))
 }
 

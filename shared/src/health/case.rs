@@ -71,6 +71,15 @@ impl<'a> Case<'a> {
         })
     }
 
+    /// Those that can be its cause. A program that runs also logs what tenants send, and one that has exited can have
+    /// survived its earlier errors.
+    pub fn last_errors(&self) -> &[String] {
+        match self.symptom.state == State::Down || self.symptom.link == Link::PodNetwork {
+            true => self.errors().get(..3).unwrap_or(self.errors()),
+            false => self.symptom.said.as_slice(),
+        }
+    }
+
     /// The likeliest first.
     pub fn differences(&self) -> &[Difference] {
         self.differences.get_or_init(|| leads::differences(self))

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::{
     Depth, Link, Reading, View,
-    causes::{cgroups, disk::failed_disk},
+    causes::{cgroups, disk::failed_disk, resolver::lost_resolver},
     logs,
     objects::{condition, has_stale_lease, node_object, pending_since},
     parts::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, Part},
@@ -13,6 +13,18 @@ use super::{
 
 /// In seconds. A unit that exits at once is active for a moment at each try.
 const BRIEFLY: i64 = 4;
+/// In the order of their examination. A defect of the host mostly shows in a program, whose cause then names it.
+pub(super) const LINKS: [Link; 9] = [
+    Link::Runtime,
+    Link::Kubelet,
+    Link::Etcd,
+    Link::ApiServer,
+    Link::Access,
+    Link::Controllers,
+    Link::Node,
+    Link::Host,
+    Link::PodNetwork,
+];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum State {
@@ -66,7 +78,7 @@ impl Symptom {
         }
     }
 
-    fn saying(self, text: &str) -> Self {
+    pub fn saying(self, text: &str) -> Self {
         Self {
             said: Some(text.to_owned()).filter(|text| !text.is_empty()),
             ..self
@@ -82,35 +94,40 @@ impl Symptom {
 }
 
 pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
-    let runtimes: Vec<Part> = own.runtimes();
-    let runtime_unit: Option<Symptom> = runtimes.iter().find_map(|part| unit(own, *part));
-    let kubelet_unit: Option<Symptom> = unit(own, KUBELET);
     if view.depth == Depth::Units {
-        return runtime_unit.or(kubelet_unit);
+        let mut units = own.runtimes().into_iter().chain([KUBELET]);
+        return units.find_map(|part| unit(own, part));
     }
-    let pods: Vec<Part> = own.static_pods();
-    let pod = |link: Link, part: Part| pods.contains(&part).then(|| static_pod(own, link, part)).flatten();
-    let controller = |part: Part| pod(Link::Controllers, part).or_else(|| access(own, Link::Controllers, part));
-    runtime_unit
-        .or_else(|| runtime(own, &runtimes))
-        .or(kubelet_unit)
-        .or_else(|| health(own, Link::Kubelet, KUBELET))
-        .or_else(|| pod(Link::Etcd, ETCD))
-        .or_else(|| unit(own, own.etcd_unit()?))
-        .or_else(|| pod(Link::ApiServer, API_SERVER))
-        .or_else(|| access(own, Link::Access, KUBELET))
-        .or_else(|| {
-            CONTROLLERS
-                .into_iter()
-                .filter(|part| pods.contains(part))
-                .find_map(controller)
-        })
-        .or_else(|| node(own, view))
-        .or_else(|| failed_disk(own).map(|_| Symptom::new(Link::Host, KUBELET, State::Unfit, "cannot start pods")))
-        .or_else(|| ignored_cni(own))
-        .or_else(|| other_cgroups(own))
-        .or_else(|| new_pod(*runtimes.last()?, &pod_failure(own, view)?))
-        .or_else(|| from_outside(own, view.unreached.as_ref()?))
+    LINKS.into_iter().find_map(|link| of_link(own, view, link))
+}
+
+/// It assumes that the earlier links work. A condition of the Node can show that another link is broken.
+pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom> {
+    let pod = |part: Part| own.static_pods().contains(&part).then(|| static_pod(own, link, part))?;
+    match link {
+        Link::Runtime => {
+            let runtimes: Vec<Part> = own.runtimes();
+            let of_unit: Option<Symptom> = runtimes.iter().find_map(|part| unit(own, *part));
+            of_unit.or_else(|| runtime(own, &runtimes))
+        }
+        Link::Kubelet => unit(own, KUBELET).or_else(|| health(own, link, KUBELET)),
+        Link::Etcd => pod(ETCD).or_else(|| unit(own, own.etcd_unit()?)),
+        Link::ApiServer => pod(API_SERVER),
+        Link::Access => access(own, link, KUBELET),
+        Link::Controllers => CONTROLLERS
+            .into_iter()
+            .filter(|part| own.static_pods().contains(part))
+            .find_map(|part| pod(part).or_else(|| access(own, link, part))),
+        Link::Node => node(own, view),
+        Link::Host => {
+            let is_unfit: bool = failed_disk(own).is_some() || lost_resolver(own).is_some();
+            is_unfit.then(|| Symptom::new(link, KUBELET, State::Unfit, "cannot start pods"))
+        }
+        Link::PodNetwork => ignored_cni(own)
+            .or_else(|| other_cgroups(own))
+            .or_else(|| new_pod(*own.runtimes().last()?, &pod_failure(own, view)?))
+            .or_else(|| from_outside(own, view.unreached.as_ref()?)),
+    }
 }
 
 pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {

@@ -11,7 +11,8 @@ use super::{
     logs, notes,
     objects::{condition, node_object},
     parts::{API_SERVER, ETCD, KUBELET, Part},
-    steps::{align, on_node, plugin},
+    proofs::{self, Serving},
+    steps::{align, log_hint, plugin},
 };
 use crate::installer::KUBEADM;
 
@@ -29,6 +30,8 @@ pub enum Depth {
     /// All links.
     #[default]
     Whole,
+    /// The same, and on a control plane node the requests that prove its work. Without a quorum of etcd, they only hang.
+    Proofs,
 }
 
 /// What the caller knows about a node.
@@ -47,6 +50,12 @@ pub struct View {
     pub unreached: Option<String>,
     /// The patterns of `--keep-image`: no repair removes such an image.
     pub keep_images: Vec<String>,
+    /// For [`Depth::Proofs`]: the URL that the clients of the cluster use, often that of a load balancer.
+    pub endpoint: Option<String>,
+    /// For the same: the addresses of the control plane nodes that the caller cannot examine.
+    pub other_servers: Vec<String>,
+    /// For the same: whether `admin.conf` has to show its rights, because it is new.
+    pub tests_admin: bool,
 }
 
 /// The state of a node.
@@ -71,6 +80,8 @@ pub struct Diagnosis {
     pub notes: Vec<String>,
     /// By how much time limits have to grow for this node, because it answers slowly. At most 1 for an idle one.
     pub pace: u32,
+    /// The state of its API server. Only [`Depth::Proofs`] reads it.
+    pub serving: Serving,
 }
 
 impl Diagnosis {
@@ -98,15 +109,22 @@ impl Diagnosis {
         let fault: Option<Fault> = chain::first(own, view)
             .map(|symptom| explain(&Case::new(own, others, &symptom).keeping(&view.keep_images), view))
             .filter(is_on_node);
+        let (fault, api_server): (Option<Fault>, Serving) = match proofs::applies(own, view) {
+            true => (proofs::first(own, view, fault), proofs::serving(own)),
+            false => (fault, Serving::Unread),
+        };
+        let is_whole: bool = view.depth != Depth::Units;
         let etcd: Option<Part> = own.etcd_unit();
         let disabled_etcd = etcd
             .filter(|part| is_disabled(own, *part))
             .map(|part| part.name().to_owned());
-        let serving: Option<String> = (view.depth == Depth::Whole)
-            .then(|| notes::serving_certificate(own))
-            .flatten();
+        let mut remarks: Vec<String> = Vec::new();
+        if is_whole {
+            remarks.extend(notes::serving_certificate(own));
+            remarks.extend(notes::second_manifests(own).filter(|_| fault.is_none()));
+        }
         Self {
-            unread: if fault.is_none() && view.depth == Depth::Whole {
+            unread: if fault.is_none() && is_whole {
                 unread(own, view)
             } else {
                 None
@@ -121,9 +139,10 @@ impl Diagnosis {
                 .collect(),
             swap: own.swap(),
             pace: own.pace,
+            serving: api_server,
             has_etcd: own.has(&ETCD.manifest()) || etcd.is_some(),
             runs_etcd: own.process(ETCD).is_some(),
-            notes: serving.into_iter().chain(notes::unread_parts(own)).collect(),
+            notes: remarks.into_iter().chain(notes::unread_parts(own)).collect(),
         }
     }
 }
@@ -182,8 +201,6 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         ..
     } = cause;
     Fault {
-        link: cause.link.unwrap_or(*link),
-        component: case.part.name(),
         id,
         summary: match (&case.symptom.state, cause.text.as_str()) {
             (_, "") => text.clone(),
@@ -202,6 +219,7 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         outlook: Outlook::Lasts,
         repair,
         ends_with_join,
+        ..Fault::unexplained(case.own, cause.link.unwrap_or(*link), case.part, text)
     }
 }
 
@@ -216,11 +234,6 @@ fn unexplained(case: &Case<'_>, view: &View) -> Fault {
     };
     let differences = suspect.differences().iter().take(2).map(|difference| difference.text());
     Fault {
-        link: *link,
-        component: case.part.name(),
-        id: "unexplained".to_owned(),
-        summary: text.clone(),
-        file: None,
         evidence: case
             .errors()
             .iter()
@@ -235,16 +248,12 @@ fn unexplained(case: &Case<'_>, view: &View) -> Fault {
         outlook,
         repair: restart(case, view, outlook),
         ends_with_join: *link > Link::Kubelet,
+        ..Fault::unexplained(case.own, *link, case.part, text)
     }
 }
 
 fn next_step(case: &Case<'_>) -> String {
-    let node: &str = &case.own.node;
     let guess = case.differences().first();
-    let log: String = match case.part {
-        Part::Unit(name) => format!("journalctl -u {name} -n 50"),
-        Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
-    };
     match (case.symptom.link, guess) {
         (_, Some(guess)) if guess.is_slip() || case.symptom.state == State::IgnoresCni => {
             format!("if the first guess is right, {}", align(case, guess))
@@ -258,18 +267,22 @@ fn next_step(case: &Case<'_>) -> String {
                 plugin("kubectl etcd-status", &[])
             )
         }
-        _ => format!("for its log, {}", on_node(node, &log)),
+        _ => log_hint(case.own, case.part),
     }
+}
+
+/// A static pod exits while the one before it is still starting.
+pub(super) fn has_new_process(own: &Reading) -> bool {
+    let parts = own.runtimes().into_iter().chain([KUBELET]).chain(own.static_pods());
+    parts
+        .filter_map(|part| own.process(part))
+        .any(|process| process.age < SETTLING)
 }
 
 fn outlook(case: &Case<'_>) -> Outlook {
     let own: &Reading = case.own;
     let is_new = |time: i64| own.now() - time < SETTLING;
-    // A static pod exits while the one before it is still starting.
-    let parts = own.runtimes().into_iter().chain([KUBELET]).chain(own.static_pods());
-    let has_new_process: bool = parts
-        .filter_map(|part| own.process(part))
-        .any(|process| process.age < SETTLING);
+    let has_new_process: bool = has_new_process(own);
     let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
     if has_exited && !(case.part.is_pod() && has_new_process) {
         Outlook::Crashes

@@ -1,13 +1,22 @@
 //! The first broken link of a node, as the user sees it.
 
+use std::time::Duration;
+
 use serde::Serialize;
 
-use super::Repair;
+use super::{Reading, Repair, parts::Part, proofs::ENDPOINT};
 use crate::{
     Error,
     finding::{Finding, Level},
     ui::{Ui, escape},
 };
+
+/// For so long after the last repair, parts that have just started can still come up.
+const STARTING: Duration = Duration::from_secs(120);
+/// Clients connect again, and controllers elect their leaders, within this time.
+const ELECTION: Duration = Duration::from_secs(45);
+/// systemd starts a kubelet again after 10 s, and the kubelet reports or starts a container within 20 more.
+const NEXT_TRY: Duration = Duration::from_secs(30);
 
 /// In the order in which they depend on each other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -49,6 +58,24 @@ pub enum Outlook {
     Open,
 }
 
+/// The causes for which a plugin has a rule of its own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Kind {
+    /// [`Fault::file`] is missing or empty.
+    MissingFile,
+    /// The kubelet has no manifest of a static pod.
+    MissingManifest,
+    /// The kubelet has two manifests of a static pod.
+    SecondManifest,
+    /// Swap is on.
+    Swap,
+    /// The API server of the node works, but [`super::View::endpoint`] does not.
+    Endpoint,
+    /// Any other, also an unknown one.
+    Other,
+}
+
 /// Its texts come from a node, and are not escaped.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -77,9 +104,55 @@ pub struct Fault {
     /// Whether `kubeadm reset` and a join would end it.
     #[serde(skip)]
     pub ends_with_join: bool,
+    /// There, each part also waits for those before it, and for other nodes.
+    #[serde(skip)]
+    pub(super) is_of_control_plane: bool,
 }
 
 impl Fault {
+    pub(super) fn unexplained(own: &Reading, link: Link, part: Part, summary: &str) -> Self {
+        Self {
+            link,
+            component: part.name(),
+            id: "unexplained".to_owned(),
+            summary: summary.to_owned(),
+            file: None,
+            evidence: Vec::new(),
+            leads: Vec::new(),
+            hint: String::new(),
+            outlook: Outlook::Open,
+            repair: None,
+            ends_with_join: false,
+            is_of_control_plane: !own.static_pods().is_empty(),
+        }
+    }
+
+    /// What programs compare instead of its texts.
+    pub fn kind(&self) -> Kind {
+        match self.id.as_str() {
+            "missing-file" => Kind::MissingFile,
+            "missing-manifest" => Kind::MissingManifest,
+            "second-manifest" => Kind::SecondManifest,
+            "swap" => Kind::Swap,
+            ENDPOINT => Kind::Endpoint,
+            _ => Kind::Other,
+        }
+    }
+
+    /// For how long it is worth a wait: after the last repair of this run, or else after its beginning.
+    pub fn patience(&self, has_repaired: bool) -> Duration {
+        match (self.outlook, self.is_of_control_plane) {
+            (Outlook::Settles, true) => STARTING * 2,
+            (Outlook::Settles, false) => STARTING,
+            (Outlook::Open, true) if has_repaired => STARTING,
+            (Outlook::Open, true) => ELECTION,
+            // A CNI fails until its pod has started.
+            _ if self.needs_user() && self.link != Link::PodNetwork => Duration::ZERO,
+            _ if has_repaired => NEXT_TRY,
+            _ => Duration::ZERO,
+        }
+    }
+
     /// Whether only the user can end it.
     pub fn needs_user(&self) -> bool {
         self.outlook == Outlook::Lasts && self.repair.is_none()
@@ -89,6 +162,12 @@ impl Fault {
     pub fn details(&self) -> impl Iterator<Item = String> {
         let leads = self.leads.iter().map(|lead| format!("a guess: {lead}"));
         self.evidence.iter().cloned().chain(leads)
+    }
+
+    /// The summary and the first error, for the line of a wait.
+    pub fn reason(&self) -> String {
+        let error = self.evidence.iter().take(1);
+        error.fold(self.summary.clone(), |text, line| format!("{text}: {line}"))
     }
 
     /// The summary and the details in one paragraph.

@@ -1,11 +1,11 @@
-//! Asks nodes the open questions of a diagnosis.
+//! Asks nodes the open questions of a diagnosis, with one call for each round.
 
 use std::{
     collections::BTreeSet,
     time::{Duration, Instant},
 };
 
-use futures::{StreamExt as _, TryStreamExt as _, future::join_all, stream};
+use futures::future::join_all;
 use jiff::Timestamp;
 
 use super::{Diagnosis, Reading, View, parts::RUNTIMES, reading::Question};
@@ -19,12 +19,20 @@ const OTHER_LIMIT: Duration = Duration::from_secs(6);
 const ROUNDS: usize = 60;
 /// The largest factor of the time limits on a slow node.
 const SLOWEST: u32 = 10;
-/// sshd allows ten sessions in one connection.
-const AT_ONCE: usize = 5;
-/// The questions that can wait for a time limit. Each gets its own call.
-const SLOW: [&str; 8] = [
-    "url", "api", "pods", "images", "runtime", "docker", "default", "largest",
+/// The questions that can wait for a time limit. They run side by side.
+const SLOW: [&str; 10] = [
+    "url", "api", "server", "pods", "images", "runtime", "docker", "default", "largest", "metrics",
 ];
+
+/// A node, and what it has answered.
+pub(super) struct Source<'a> {
+    host: &'a Host,
+    pub reading: Reading,
+    limit: Duration,
+    /// The questions that join the first call. They save rounds, and show the state of one moment.
+    expected: BTreeSet<Question>,
+    pub asked: BTreeSet<Question>,
+}
 
 /// Diagnoses a node as root. `others` are read only after a symptom, and the best one for a comparison comes first.
 ///
@@ -47,32 +55,47 @@ pub async fn allows_swap(host: &Host) -> Result<bool, HostError> {
 /// # Errors
 /// The node cannot be read.
 pub async fn read<T>(host: &Host, others: &[Host], decide: impl Fn(&Reading, &[Reading]) -> T) -> Result<T, HostError> {
-    let mut own: Reading = Reading::new(host);
-    let mut others: Vec<&Host> = others.iter().collect();
-    let mut readings: Vec<Reading> = others.iter().copied().map(Reading::new).collect();
+    let others = others.iter().map(|other| Source {
+        limit: OTHER_LIMIT,
+        ..Source::new(other, usual())
+    });
+    settle(&mut Source::new(host, usual()), others.collect(), decide).await
+}
+
+/// The same. Another node that fails is left out.
+pub(super) async fn settle<T>(
+    own: &mut Source<'_>,
+    mut others: Vec<Source<'_>>,
+    decide: impl Fn(&Reading, &[Reading]) -> T,
+) -> Result<T, HostError> {
     for _ in 0..ROUNDS {
-        let decision: T = decide(&own, &readings);
-        let mut open: Vec<BTreeSet<Question>> = [&own].into_iter().chain(&readings).map(Reading::take_open).collect();
+        let readings: Vec<Reading> = others.iter().map(|other| other.reading.clone()).collect();
+        let decision: T = decide(&own.reading, &readings);
+        let mut open: Vec<BTreeSet<Question>> = [&own.reading]
+            .into_iter()
+            .chain(&readings)
+            .map(Reading::take_open)
+            .collect();
+        if open.iter().all(BTreeSet::is_empty) {
+            tracing::trace!("readings: {}", serde_json::json!([own.reading, readings]));
+            return Ok(decision);
+        }
         // A quick answer often makes a slow question needless, and the others then wait at the same time.
         if !open.iter().flatten().all(is_slow) {
             open.iter_mut()
                 .for_each(|questions| questions.retain(|question| !is_slow(question)));
         }
         let of_own: BTreeSet<Question> = open.remove(0);
-        let each = others.iter().zip(&mut readings).zip(open);
-        let (asked, results) = futures::join!(
-            ask(host, &mut own, of_own, LIMIT),
-            join_all(each.map(|((other, reading), open)| ask(other, reading, open, OTHER_LIMIT)))
-        );
-        if asked? == 0 && results.iter().all(|result| *result == Ok(0)) {
-            tracing::trace!("readings: {}", serde_json::json!([own, readings]));
-            return Ok(decision);
-        }
-        let all = others.into_iter().zip(readings).zip(results);
-        (others, readings) = all.filter_map(|(pair, result)| result.is_ok().then_some(pair)).unzip();
+        let of_others = others
+            .into_iter()
+            .zip(open)
+            .map(async |(mut other, open)| other.ask(open).await.is_ok().then_some(other));
+        let (asked, answering) = futures::join!(own.ask(of_own), join_all(of_others));
+        asked?;
+        others = answering.into_iter().flatten().collect();
     }
     Err(HostError::Script(Evidence {
-        node: host.node().to_owned(),
+        node: own.host.node().to_owned(),
         said: "its output is not complete".to_owned(),
         next: String::new(),
     }))
@@ -82,49 +105,55 @@ fn is_slow((function, _): &Question) -> bool {
     SLOW.contains(function)
 }
 
-/// Returns the number of questions.
-async fn ask(
-    host: &Host,
-    reading: &mut Reading,
-    mut open: BTreeSet<Question>,
-    limit: Duration,
-) -> Result<usize, HostError> {
-    let is_first: bool = reading.answers.is_empty() && !open.is_empty();
-    if is_first {
-        open.extend(usual());
+impl<'a> Source<'a> {
+    pub fn new(host: &'a Host, expected: BTreeSet<Question>) -> Self {
+        Self {
+            host,
+            reading: Reading::new(host),
+            limit: LIMIT,
+            expected,
+            asked: BTreeSet::new(),
+        }
     }
-    let count: usize = open.len();
-    let (slow, quick): (Vec<Question>, Vec<Question>) = open.into_iter().partition(is_slow);
-    let calls = slow.chunks(1).chain((!quick.is_empty()).then_some(quick.as_slice()));
-    let calls = Vec::from_iter(calls.map(|questions| call(host, questions, reading.pace, limit)));
-    let began = Instant::now();
-    let outputs: Vec<Vec<u8>> = stream::iter(calls).buffer_unordered(AT_ONCE).try_collect().await?;
-    outputs.iter().for_each(|output| reading.add(output));
-    if is_first {
-        reading.skew = reading.now() - Timestamp::now().as_second();
-        reading.pace = pace(began.elapsed());
+
+    async fn ask(&mut self, mut open: BTreeSet<Question>) -> Result<(), HostError> {
+        if open.is_empty() {
+            return Ok(());
+        }
+        let is_first: bool = self.asked.is_empty();
+        open.append(&mut self.expected);
+        let line = |(function, argument): &Question| format!("{function} {argument}");
+        let (slow, quick): (Vec<&Question>, Vec<&Question>) = open.iter().partition(|question| is_slow(question));
+        let pace: u32 = self.reading.pace;
+        let mut lines: Vec<String> = vec![pace.to_string()];
+        lines.extend(quick.into_iter().map(line));
+        lines.push("&".to_owned());
+        lines.extend(slow.iter().copied().map(line));
+        let words: Vec<&str> = lines.iter().map(String::as_str).collect();
+        tracing::debug!("node {}: one call with {} questions", self.host.node(), open.len());
+        let began = Instant::now();
+        let output: Vec<u8> = self.host.call(READ, &words, b"", self.limit * pace).await?;
+        self.reading.add(&output);
+        if is_first && slow.is_empty() {
+            self.reading.skew = self.reading.now() - Timestamp::now().as_second();
+            self.reading.pace = pace_after(began.elapsed());
+        }
+        self.asked.append(&mut open);
+        Ok(())
     }
-    Ok(count)
 }
 
 /// An idle node answers the first questions within a second. On a busy one, a usual limit would look like a hang.
-fn pace(first_round: Duration) -> u32 {
+fn pace_after(first_round: Duration) -> u32 {
     u32::try_from(first_round.as_secs() + 1).map_or(SLOWEST, |pace| pace.min(SLOWEST))
 }
 
-async fn call(host: &Host, questions: &[Question], pace: u32, limit: Duration) -> Result<Vec<u8>, HostError> {
-    let asked = questions.iter().map(|(name, argument)| format!("{name} {argument}"));
-    let lines: Vec<String> = [pace.to_string()].into_iter().chain(asked).collect();
-    let words: Vec<&str> = lines.iter().map(String::as_str).collect();
-    host.call(READ, &words, b"", limit * pace).await
-}
-
-/// These save rounds, and show the state of one moment.
-fn usual() -> impl Iterator<Item = Question> {
+fn usual() -> BTreeSet<Question> {
     let plain = ["clock", "socket", "processes", "addresses", "listeners"].map(|name| (name, ""));
     plain
         .into_iter()
         .chain([("kernel", "uptime"), ("unit", "kubelet"), ("program", "curl")])
         .chain(RUNTIMES.map(|unit| ("unit", unit)))
         .map(|(name, argument)| (name, argument.to_owned()))
+        .collect()
 }

@@ -124,8 +124,10 @@ fn of_kubelet(own: &Reading, part: Part, since: i64) -> Vec<String> {
             .iter()
             .any(|part| line.contains(part))
     };
+    // A pull fails with the same words as a request to the API server.
+    let is_of_image = |line: &str| line.contains("Image") || line.contains(" image ");
     journal(own, "kubelet", since)
-        .filter(|line| names.iter().any(|name| line.contains(name)) && (line.contains("Image") || !is_effect(line)))
+        .filter(|line| names.iter().any(|name| line.contains(name)) && (is_of_image(line) || !is_effect(line)))
         .collect()
 }
 

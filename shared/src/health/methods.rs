@@ -1,13 +1,19 @@
 //! The methods of the diagnosis that the one of the pod network uses too: settings with their lines, differences, and errors.
 
+use std::net::IpAddr;
+
 use super::{Reading, leads::translated, logs, parts::KUBELET};
 pub use super::{
-    causes::{firewall::has_port, messages::has_word},
+    causes::{
+        follow::{Followed, Speaker, follow},
+        messages::has_word,
+    },
     gather::read,
     leads::{Difference, compare},
     settings::{Setting, is_slip, parse},
-    steps::{is_plain, on_node},
+    steps::{is_plain, on_node, on_nodes},
 };
+pub use crate::firewall::has_port;
 
 impl Reading {
     /// Those in its unit, its configuration and its kubeconfig.
@@ -25,6 +31,17 @@ impl Reading {
             errors.extend(log.lines().skip(2).last().map(|line| logs::entry(line).1));
         }
         errors
+    }
+
+    /// The counters of CoreDNS about its upstream servers, after a pause of some seconds.
+    pub fn dns_counters(&self, url: &str, pause: u8) -> Option<&str> {
+        self.ask("metrics", &format!("{pause} {url}"))
+    }
+
+    /// Whether its kernel certainly has no route to an address. It sends no packet.
+    pub fn lacks_route(&self, address: IpAddr) -> bool {
+        self.outcome("route", &address.to_string())
+            .is_some_and(|outcome| outcome.code != 0)
     }
 
     /// How the settings of its container runtime differ from those of a working node.

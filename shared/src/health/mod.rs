@@ -16,6 +16,7 @@ pub mod methods;
 mod notes;
 mod objects;
 mod parts;
+mod proofs;
 mod reading;
 mod repair;
 mod settings;
@@ -25,13 +26,16 @@ mod system;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests;
+mod watch;
 
 pub use self::{
     decide::{Depth, Diagnosis, View},
-    fault::{Fault, Link, Outlook},
+    fault::{Fault, Kind, Link, Outlook},
     gather::{allows_swap, examine},
+    proofs::Serving,
     reading::Reading,
     repair::{Bootstrap, Repair},
     steps::{repair_command, sudo_command},
     system::Swap,
+    watch::Watch,
 };

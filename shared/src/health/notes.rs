@@ -1,6 +1,6 @@
 //! What is no fault, but belongs on the screen: the parts of a node that are unread, and a missing serving certificate.
 
-use super::Reading;
+use super::{Reading, causes::rivals::rivals, steps::on_node};
 use crate::ui::{command, list};
 
 /// Functions of `read.sh`, and what they read with which tool.
@@ -28,6 +28,15 @@ pub(super) fn unread_parts(own: &Reading) -> Option<String> {
             "not read, because a tool is missing or has failed: {}",
             list(parts, PARTS.len())
         )
+    })
+}
+
+/// The kubelet can choose the other file at its next start.
+pub(super) fn second_manifests(own: &Reading) -> impl Iterator<Item = String> {
+    let all = own.static_pods().into_iter().flat_map(|part| rivals(own, part));
+    all.map(|(file, _)| {
+        let step: String = on_node(&own.node, &command("mv --backup=numbered", [file.as_str(), "/root"]));
+        format!("the kubelet also reads {file}, and can run it instead of the usual manifest; {step}")
     })
 }
 

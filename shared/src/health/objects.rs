@@ -10,6 +10,7 @@ use super::{
 
 /// In seconds. A kubelet renews its Lease every 10.
 const HEARTBEAT: i64 = 25;
+pub(super) const NODE_LEASES: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
 
 /// The argument of a question for the API server. Nothing if that does not answer.
 fn request(own: &Reading, path: &str) -> Option<String> {
@@ -41,8 +42,7 @@ pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
 
 /// A node stays Ready for a while after its kubelet has stopped reporting. Its Lease shows that earlier.
 pub(super) fn has_stale_lease(own: &Reading) -> Option<bool> {
-    let leases: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
-    let lease: Value = object(own, &format!("{leases}/{}", own.registered_name()?))?;
+    let lease: Value = object(own, &format!("{NODE_LEASES}/{}", own.registered_name()?))?;
     let renewed: Timestamp = lease["spec"]["renewTime"].as_str()?.parse().ok()?;
     let allowed: i64 = HEARTBEAT.max(lease["spec"]["leaseDurationSeconds"].as_i64()? / 2);
     Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))

@@ -63,6 +63,12 @@ ask_file() {
 	[ ! -f "$1" ] || { text=$(head -c 65536 -- "$1") && printf '%s\n' "$text" | hide; }
 }
 
+ask_link() { readlink -- "$1" || :; }
+ask_owner() { stat -Lc %U:%G -- "$1"; }
+ask_attributes() { lsattr -d -- "$1"; }
+ask_bytes() { od -An -v -tx1 -N 80 -j "${1%% *}" -- "${1#* }"; } # offset, and file
+ask_running() { grep -slx "$1" /proc/[0-9]*/comm || :; }
+
 ask_folder() { [ ! -d "$1" ] || { names=$(ls -- "$1/") && printf '%s\n' "$names" | head -n 3000; }; }
 
 ask_certificates() {
@@ -82,6 +88,11 @@ log_end() { sed -E '/(^|[ "])goroutine [0-9]+ \[/,$d; /(^|[ "])I[0-9]{4} |\[INFO
 ask_journal() { # unit, and seconds since 1970
 	journalctl -q -b -n 0 || return
 	journalctl -q -b -u "${1% *}" --since="$(date -d "@${1#* }" '+%F %T')" -r -o cat | head -n 3000 | tac | log_end
+}
+
+# The functions in the stack trace of a crash, without their arguments.
+ask_trace() { # as for the journal
+	journalctl -q -b -u "${1% *}" --since="$(date -d "@${1#* }" '+%F %T')" -o cat | sed -nE '/^goroutine [0-9]+ /,$ s/^([a-z][^ (]*).*/\1/p' | head -n 40
 }
 
 # When the latest of these logs has ended; its first line, which has a time; and its end.
@@ -122,14 +133,22 @@ ask_containerd() { # its file
 # It sends no credential, so it needs no verified server.
 ask_url() { command -v curl >/dev/null && with_code curl -qgsSk --noproxy '*' --max-time $((3 * pace)) -w '\n%{http_code}' --url "$1" | tail -n 100; }
 
+# The counters of CoreDNS about its upstream servers, after a pause.
+ask_metrics() { # seconds, and URL
+	sleep "${1% *}" && text=$(curl -qgsf --noproxy '*' --max-time $((3 * pace)) --url "${1#* }") || return
+	printf '%s\n' "$text" | grep -E '^coredns_(forward|proxy)_(healthcheck_failures_total|request_duration_seconds_count)' | head -n 200
+}
+
 # On a busy node, kubectl needs seconds for its start.
 ask_api() { # path, and kubeconfig
 	if command -v kubectl >/dev/null; then
-		with_code within 12 kubectl --kubeconfig="${1#* }" --request-timeout=$((7 * pace))s get --raw "${1%% *}"
+		with_code within 12 kubectl --kubeconfig="${1#* }" ${server:+"--server=$server"} --request-timeout=$((7 * pace))s get --raw "${1%% *}"
 	else
 		api_by_curl "${1%% *}" "${1#* }"
 	fi
 }
+
+ask_server() { server=${1%% *} && ask_api "${1#* }"; } # another server than that of the kubeconfig, and the same
 
 # Kubespray installs kubectl only on the control plane. The key reaches curl through a pipe.
 api_by_curl() { # path, kubeconfig
@@ -137,7 +156,7 @@ api_by_curl() { # path, kubeconfig
 	[ "$(grep -c -e '^ *user:$' -e '^ *server:' "$2")" = 2 ] || return
 	text=$(pem certificate-authority | { pem client-certificate | { pem client-key |
 		with_code curl -qgsSf --noproxy '*' --max-time $((7 * pace)) -A kubectl-upkeep \
-			--cacert /dev/fd/3 --cert /dev/fd/4 --key /dev/stdin --url "$(field server)$1"; } 4<&0; } 3<&0) || return
+			--cacert /dev/fd/3 --cert /dev/fd/4 --key /dev/stdin --url "${server:-$(field server)}$1"; } 4<&0; } 3<&0) || return
 	# Some builds of curl read no certificate from a pipe.
 	case ${text##*"$newline"} in 58 | 77) return 1 ;; *) printf '%s\n' "$text" ;; esac
 }
@@ -155,11 +174,19 @@ ask_pods() { ask_api "$1" | grep -oE '"(image|imageID|reference|phase|startTime)
 # The dot keeps the end of the last section.
 ask_images() { cri_seconds=$((5 * pace)) && images && echo .; }
 
-ask_iptables() {
-	rules=$("$1-save") && printf '%s\n' "$rules" | grep -E '^\*|DROP|REJECT' | grep -vE '^-A (KUBE-|cali-|CILIUM|DOCKER)' | head -n 500
+# A node can have 50,000 rules in the chains of the cluster. Reading the legacy back end would load its modules.
+ask_iptables() { # iptables or ip6tables, and the back end
+	[ "${1#* }" = nft ] || grep -qs . "/proc/net/${1%tables *}_tables_names" || return 0
+	program=$(saver "${1% *}" "${1#* }")
+	command -v "$program" >/dev/null || { ! command -v "${1% *}" >/dev/null && return 127 || return 0; }
+	rules=$("$program") && echo "${program%-save}" && printf '%s\n' "$rules" | grep -vE '^(-A |:)(KUBE-|cali-|CILIUM|DOCKER|CNI-)' | head -n 5000
 }
 
-ask_nftables() { rules=$(nft -a list ruleset) && printf '%s\n' "$rules" | grep -E '^table |^.chain |drop|reject' | head -n 5000; }
+ask_nftables() {
+	rules=$(nft -a list ruleset) && printf '%s\n' "$rules" |
+		sed -E '/^table [^ ]* (kube-|calico|cilium)/,/^\}/d; /^.chain (KUBE-|cali-|CILIUM|DOCKER|CNI-)/,/^.\}/d' | head -n 5000
+}
+
 ask_firewalld() { within 3 firewall-cmd --query-port="$1/tcp" || [ $? = 1 ]; }
 ask_ufw() { ! command -v ufw >/dev/null || within 3 ufw status; }
 
@@ -174,18 +201,28 @@ ask_default() { # static pod, and address
 			cd /etc/kubernetes; cat >config; kubeadm init phase $1 --config config >&2; cat "manifests/$0.yaml"' "${1% *}" "$phase"
 }
 
-answer() { # the factor of all time limits, and questions
+reply() { # question
+	if text=$("ask_${1%% *}" "${1#* }" 2>/dev/null </dev/null); then
+		section "${1%% *}" "${1#* }" "$text"
+	else
+		section failed "$1" $?
+	fi
+}
+
+# A pipe keeps the later answers apart, so it needs no file: the disk can be full.
+side_by_side() { # questions
+	first=$1
+	shift
+	if [ $# = 0 ]; then reply "$first"; else side_by_side "$@" | { reply "$first" && cat; }; fi
+}
+
+answer() { # the factor of all time limits; quick questions; `&`, and slow ones
 	pace=$1
 	shift
 	# Within a pipe, a missing one would look like an empty answer.
 	for tool in grep sed stat head tail cut; do command -v $tool >/dev/null || fail "$tool has to work on the machine"; done
-	for question; do
-		if text=$("ask_${question%% *}" "${question#* }" 2>/dev/null </dev/null); then
-			section "${question%% *}" "${question#* }" "$text"
-		else
-			section failed "$question" $?
-		fi
-	done
+	while [ $# -gt 0 ] && [ "$1" != '&' ]; do reply "$1" && shift; done
+	[ $# -lt 2 ] || { shift && side_by_side "$@"; }
 }
 
 with_words answer

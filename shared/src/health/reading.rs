@@ -150,6 +150,16 @@ impl Reading {
         self.entry(path).is_some_and(|entry| entry.defect().is_none())
     }
 
+    /// In bytes.
+    pub(super) fn size(&self, path: &str) -> Option<u64> {
+        self.status(path)?.split(' ').nth(1)?.parse().ok()
+    }
+
+    /// `644`.
+    pub(super) fn mode(&self, path: &str) -> Option<&str> {
+        self.status(path)?.split(' ').nth(2)
+    }
+
     /// When it was written or moved.
     pub(super) fn changed(&self, path: &str) -> Option<i64> {
         seconds(self.status(path)?.split(' ').next()?)

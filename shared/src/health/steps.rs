@@ -1,16 +1,38 @@
 //! Commands that the user pastes. Each edit first keeps a copy in `/root`, where the kubelet reads no manifest.
 
 use super::{
+    Reading,
     case::Case,
     leads::Difference,
     parts::Part,
     settings::{HIDDEN, Setting, is_slip},
 };
-use crate::ui::{command, given_flags, quoted};
+use crate::ui::{command, given_flags, list, quoted};
+
+/// How many nodes a hint names.
+const MOST_NAMES: usize = 20;
 
 /// A hint with a command for root on a node.
 pub fn on_node(node: &str, line: &str) -> String {
     format!("on node {node}, as root: '{line}'")
+}
+
+/// A hint that [`on_node`] has made for `node`, for all of these nodes.
+pub fn on_nodes(hint: &str, node: &str, nodes: &[String]) -> String {
+    let place: String = match nodes {
+        [only] => format!("on node {only}"),
+        _ => format!("on each of the nodes {}", list(nodes, MOST_NAMES)),
+    };
+    hint.replace(&format!("on node {node},"), &format!("{place},"))
+}
+
+/// How the user reads the log of a part.
+pub(super) fn log_hint(own: &Reading, part: Part) -> String {
+    let line: String = match part {
+        Part::Unit(name) => format!("journalctl -u {name} -n 50"),
+        Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
+    };
+    format!("for its log, {}", on_node(&own.node, &line))
 }
 
 /// A command of a plugin that reaches nodes as this run does. It also gets the flags of this run that `more` names.
@@ -54,7 +76,11 @@ pub fn is_plain(text: &str) -> bool {
 pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
     let unit: &str = match case.part {
         Part::Unit(name) => name,
-        Part::Pod(_) if line.contains(&case.part.manifest()) => return on_node(&case.own.node, line),
+        Part::Pod(_)
+            if line.contains(&format!("{};", case.part.manifest())) || line.ends_with(&case.part.manifest()) =>
+        {
+            return on_node(&case.own.node, line);
+        }
         Part::Pod(_) => {
             let line: String = format!(
                 "{line} && {{ pkill -x {}; systemctl restart kubelet; }}",

@@ -14,9 +14,9 @@ use upkeep_etcd::{
 };
 
 use crate::{
-    decide::{Diagnosis, Row, State, decide, host},
-    facts::{Facts, Pod, control_plane::API_SERVER},
-    gather::{Clients, kubernetes::exec, machines::queries},
+    decide::{Diagnosis, Row, State, decide},
+    facts::{Facts, Pod},
+    gather::{Clients, kubernetes::exec},
 };
 
 /// The way to one member.
@@ -118,44 +118,6 @@ impl Look {
                 )
             })
             .collect();
-    }
-
-    /// Adds whether the control plane works. Without a quorum, its API servers would only hang.
-    pub async fn ask_control_plane(&mut self) {
-        let is_stacked: bool = self.facts.is_stacked();
-        let unread = self
-            .facts
-            .machines
-            .iter()
-            .filter(|machine| is_stacked && !self.hosts.contains_key(&machine.node));
-        let is_member = |address: &String| {
-            self.voters().any(|(row, _)| {
-                row.state.works()
-                    && row
-                        .member
-                        .peer_urls
-                        .iter()
-                        .any(|url| host(url).as_ref() == Some(address))
-            })
-        };
-        let others: Vec<String> = unread
-            .map(|machine| machine.address.clone())
-            .filter(is_member)
-            .collect();
-        let asked = self
-            .facts
-            .machines
-            .iter_mut()
-            .filter(|_| self.diagnosis.margin.has_quorum())
-            .filter_map(|machine| {
-                let local = machine
-                    .local
-                    .as_mut()
-                    .ok()
-                    .filter(|local| local.control_plane.started.contains_key(API_SERVER))?;
-                Some(queries::ask(self.hosts.get(&machine.node)?, local, &others))
-            });
-        futures::future::join_all(asked).await;
     }
 
     /// A healthy voter for requests to the whole cluster: the leader, if possible.

@@ -1,6 +1,7 @@
 //! How the plugin reaches members: `--endpoints`, the API server, or SSH; and with which certificates.
 
 mod api_server;
+mod examination;
 mod files;
 mod last_look;
 mod link;
@@ -16,7 +17,6 @@ use kube::Api;
 use upkeep::{
     Error, Result,
     client::{Agent, Connection, connect_with},
-    health::Depth,
     tls::{Tls, Trust},
     ui::Ui,
 };
@@ -34,7 +34,10 @@ use crate::{
     options::{Options, names_a_cluster},
 };
 
-pub use self::link::{Link, Look};
+pub use self::{
+    examination::Examination,
+    link::{Link, Look},
+};
 
 /// Where etcdctl connects to without `--endpoints`.
 const LOCAL: &str = "https://127.0.0.1:2379";
@@ -129,13 +132,6 @@ impl Access {
         self
     }
 
-    /// How much of each kubeadm node the next looks examine.
-    pub(crate) fn examine_nodes(&self, depth: Depth) {
-        if let Source::Ssh(nodes) = &self.source {
-            nodes.depth.set(depth);
-        }
-    }
-
     /// For an operation: a slow login gets a second try, and no repair removes these images.
     pub(crate) fn prepare_operation(&self, keep_images: &[String]) {
         if let Source::Ssh(nodes) = &self.source {
@@ -146,19 +142,26 @@ impl Access {
 
     /// Queries all members and runs the checks.
     pub async fn diagnose(&self) -> (Facts, Diagnosis) {
-        let (facts, _) = self.facts(self.collector.clone()).await;
+        self.diagnose_with(Examination::Units).await
+    }
+
+    pub(crate) async fn diagnose_with(&self, examination: Examination<'_>) -> (Facts, Diagnosis) {
+        let (facts, _) = self.facts(self.collector.clone(), examination).await;
         let diagnosis = decide(&facts);
         (facts, diagnosis)
     }
 
     /// The same for an operation, with the ways to members and nodes.
     pub(crate) async fn look(&self) -> Look {
-        let (facts, clients) = self
-            .facts(Collector {
-                for_operation: true,
-                ..self.collector.clone()
-            })
-            .await;
+        self.look_with(Examination::Units).await
+    }
+
+    pub(crate) async fn look_with(&self, examination: Examination<'_>) -> Look {
+        let collector = Collector {
+            for_operation: true,
+            ..self.collector.clone()
+        };
+        let (facts, clients) = self.facts(collector, examination).await;
         let mut look = Look::new(facts, clients);
         match &self.source {
             Source::Kubernetes(connection) => look.add_pods(&Api::namespaced(connection.client.clone(), NAMESPACE)),
@@ -211,7 +214,7 @@ impl Access {
         }
     }
 
-    async fn facts(&self, collector: Collector) -> (Facts, Clients) {
+    async fn facts(&self, collector: Collector, examination: Examination<'_>) -> (Facts, Clients) {
         let (mut facts, clients) = match &self.source {
             Source::Endpoints(endpoints) => {
                 let targets = endpoints
@@ -227,6 +230,9 @@ impl Access {
         facts.credentials = self.credentials.clone();
         remove_forged(&mut facts);
         reveal_alarms(&mut facts);
+        if let Source::Ssh(nodes) = &self.source {
+            examination.add(nodes, &mut facts).await;
+        }
         (facts, clients)
     }
 }

@@ -50,7 +50,6 @@ pub struct Nodes {
     pub is_patient: Cell<bool>,
     /// The nodes whose second login has failed too.
     silent: RefCell<BTreeSet<String>>,
-    pub depth: Cell<Depth>,
     /// `--keep-image`.
     pub keep_images: RefCell<Vec<String>>,
     /// Nodes with a member, but without the label of the control plane.
@@ -74,7 +73,6 @@ impl Nodes {
             limit: options.timeout,
             is_patient: Cell::new(false),
             silent: RefCell::default(),
-            depth: Cell::new(Depth::Units),
             keep_images: RefCell::default(),
             unlabelled: RefCell::default(),
             seen: RefCell::default(),
@@ -85,22 +83,24 @@ impl Nodes {
     /// Reads the nodes, and queries all members through them.
     pub async fn facts(&self, collector: Collector) -> (Facts, Clients) {
         let first = self.read(collector.clone()).await;
-        let (mut facts, clients) = if self.add_peers(&first.0) || self.add_unlabelled(&first.0) {
+        if self.add_peers(&first.0) || self.add_unlabelled(&first.0) {
             self.read(collector).await
         } else {
             first
-        };
-        let mut view = View::default();
-        view.depth = self.depth.get();
+        }
+    }
+
+    /// Adds the diagnosis of each kubeadm node.
+    pub async fn examine(&self, facts: &mut Facts, mut view: View) {
         view.keep_images = self.keep_images.borrow().clone();
-        if let (Depth::Whole, None, Some(server)) = (view.depth, &facts.kubernetes, self.server())
+        if let (None, Some(server)) = (&facts.kubernetes, self.server())
+            && view.depth != Depth::Units
             && server.starts_with("https://")
             && health::is_unreached(server).await
         {
             view.unreached = Some(server.to_owned());
         }
         Box::pin(health::add(&mut facts.machines, &self.hosts, &view)).await;
-        (facts, clients)
     }
 
     /// A worker can forge a pod of etcd, but not the member list of the others. Returns whether a node is new.

@@ -2,6 +2,7 @@
 
 mod lock;
 mod node;
+mod poll;
 mod restore;
 mod runner;
 pub mod snapshot;

@@ -20,7 +20,7 @@ use super::{
     steps,
 };
 use crate::{
-    access::{Access, Look},
+    access::{Access, Examination, Look},
     facts::Databases,
     options::{Consent, Extras},
     plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, await_unread, plan},
@@ -48,8 +48,8 @@ pub(super) struct Runner<'a> {
     pub databases: Databases,
     /// What steps have left to the user.
     pub left: Vec<String>,
-    /// The broken links that the first lines have shown.
-    pub shown: Vec<Fault>,
+    /// The nodes and the broken links that the first lines have shown.
+    pub shown: Vec<(String, Fault)>,
 }
 
 /// Shows the preview, asks, runs the steps, and verifies the result. Result lines go to the stdout of `ui`.
@@ -93,16 +93,13 @@ impl<'a> Runner<'a> {
         ui: &'a Ui,
     ) -> Self {
         access.prepare_operation(&extras.keep_images);
-        if matches!(operation, Operation::Recover) {
-            access.examine_nodes(Depth::Whole);
-        }
         Self {
             access,
             operation,
             run,
             consent,
             ui,
-            look: access.look().await,
+            look: access.look_with(examination(operation, Duration::ZERO)).await,
             plan: Plan::default(),
             history: History::default(),
             confirmed: Vec::new(),
@@ -130,9 +127,6 @@ impl<'a> Runner<'a> {
 
     async fn run(&mut self) -> Result<()> {
         self.run.listen().await;
-        if self.operation.is_recovery() {
-            self.look.ask_control_plane().await;
-        }
         if matches!(self.operation, Operation::Remove(_) | Operation::Replace(..))
             && self.consent.is_some()
             && self.look.facts.is_stacked()
@@ -210,17 +204,15 @@ impl<'a> Runner<'a> {
                     continue;
                 }
             };
-            if let Action::Wait { until, hints } = &step.action {
+            if let Action::Wait { hints, .. } = &step.action {
                 wait.is_for_user |= !hints.is_empty();
                 if announced.replace(step.clone()).as_ref() != Some(&step) {
                     hints.iter().for_each(|hint| self.ui.hint(hint));
                 }
-                wait.pause(&format!("until {} {until}", step.member), "")
-                    .await
-                    .map_err(|error| {
-                        self.show_findings();
-                        self.with_broken_links(error)
-                    })?;
+                self.await_step(&mut wait, goal, &step).await.map_err(|error| {
+                    self.show_findings();
+                    self.with_broken_links(error)
+                })?;
             } else if let Some(question) = self.preview() {
                 // The answer can take long, so another look follows.
                 wait = permit.waiting();
@@ -237,18 +229,10 @@ impl<'a> Runner<'a> {
     }
 
     async fn next_step(&mut self, goal: &Goal) -> Result<Option<Step>> {
-        // A restore stops static pods itself, so only a long wait is worth their diagnosis.
-        if matches!(self.operation, Operation::Restore { .. }) {
-            self.access.examine_nodes(if self.history.elapsed > LONG_WAIT {
-                Depth::Whole
-            } else {
-                Depth::Units
-            });
-        }
-        self.look = self.access.look().await;
-        if self.operation.is_recovery() {
-            self.look.ask_control_plane().await;
-        }
+        self.look = self
+            .access
+            .look_with(examination(self.operation, self.history.elapsed))
+            .await;
         self.note_working();
         let planned: Result<Plan> = plan(goal, &self.cluster(), &self.history);
         // The steps of a node that is unread now are missing, not done.
@@ -361,6 +345,16 @@ impl<'a> Runner<'a> {
         report.set_status(&self.look.diagnosis);
         report.error = result.err();
         report
+    }
+}
+
+/// `elapsed` is the time since the last step.
+fn examination(operation: &Operation, elapsed: Duration) -> Examination<'static> {
+    match operation {
+        // A restore stops static pods itself, so only a long wait is worth their diagnosis.
+        Operation::Restore { .. } if elapsed <= LONG_WAIT => Examination::ProofsOr(Depth::Units),
+        Operation::Recover | Operation::Restore { .. } => Examination::ProofsOr(Depth::Whole),
+        _ => Examination::Units,
     }
 }
 

@@ -12,12 +12,7 @@ use upkeep::{
 use upkeep_etcd::Id;
 
 use super::runner::Runner;
-use crate::{
-    decide::{Level, chain},
-    facts::Layout,
-    plan::Operation,
-    render::operation as render,
-};
+use crate::{access::Examination, decide::Level, facts::Layout, plan::Operation, render::operation as render};
 
 impl Runner<'_> {
     /// Returns whether one is missing now.
@@ -37,7 +32,8 @@ impl Runner<'_> {
         let mut wait = self.run.waiting();
         self.note_working();
         loop {
-            (self.look.facts, self.look.diagnosis) = self.access.diagnose().await;
+            (self.look.facts, self.look.diagnosis) =
+                self.access.diagnose_with(Examination::Kept(&self.look.facts)).await;
             if !self.note_working()
                 || wait
                     .pause("for all members to answer", &self.look.diagnosis.summary())
@@ -50,7 +46,6 @@ impl Runner<'_> {
     }
 
     pub(super) async fn verify(&mut self) -> Result<()> {
-        // The comparison of the data reads the nodes without these answers.
         let rest: Error = self.with_broken_links(Error::new(
             Exit::Incomplete,
             "the control plane has problems that this command does not repair",
@@ -99,7 +94,7 @@ impl Runner<'_> {
         {
             if let Some(fault) = node.local.control_plane.fault().filter(is_cause) {
                 fault.show(self.ui, &node.name);
-                self.shown.push(fault.clone());
+                self.shown.push((node.name.clone(), fault.clone()));
             }
         }
     }
@@ -120,14 +115,22 @@ impl Runner<'_> {
         let cluster = self.cluster();
         let nodes = cluster
             .control_plane()
-            .filter(|node| self.operation.is_recovery() && !chain::explains_stopped_etcd(&node.local));
-        nodes.fold(error, |error, node| match chain::first(&node.name, &node.local) {
-            Some(broken) => {
-                let shown = self.shown.iter().find(|fault| fault.text() == broken.evidence);
-                let text: &str = shown.map_or(&broken.evidence, |fault| &fault.summary);
-                error.caused_by(format!("node {}: {text}", node.name)).hint(broken.hint)
+            .filter(|node| self.operation.is_recovery() && !node.local.explains_stopped_etcd());
+        nodes.fold(error, |error, node| {
+            let (name, plane) = (&node.name, &node.local.control_plane);
+            match plane.fault() {
+                Some(fault) => {
+                    let is_shown: bool = self.shown.iter().any(|(on, shown)| on == name && shown == fault);
+                    let text: String = if is_shown { fault.summary.clone() } else { fault.text() };
+                    error.caused_by(format!("node {name}: {text}")).hint(&fault.hint)
+                }
+                None if plane.works() => error,
+                None => {
+                    let why: Option<&str> = plane.unexamined.as_deref().or(plane.health.unread);
+                    let why: &str = why.unwrap_or("etcd has shown no quorum");
+                    error.caused_by(format!("node {name}: its control plane is not tested: {why}"))
+                }
             }
-            None => error,
         })
     }
 

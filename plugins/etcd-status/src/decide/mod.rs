@@ -1,7 +1,6 @@
 //! What the facts mean. Pure.
 
 pub mod advice;
-pub mod chain;
 mod changes;
 mod checks;
 mod clusters;

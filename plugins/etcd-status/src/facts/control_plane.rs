@@ -2,9 +2,8 @@
 
 use std::{collections::BTreeMap, path::Path};
 
-use serde_json::Value;
 use upkeep::{
-    health::{Diagnosis, Fault, Link},
+    health::{Diagnosis, Fault, Kind, Link, Serving},
     installer::{KUBEADM, KUBERNETES, certificates_folder},
     tls::Shown,
 };
@@ -76,8 +75,6 @@ pub struct ControlPlane {
     /// Why `health` is empty, if its reading has failed.
     pub unexamined: Option<String>,
     pub now: i64,
-    /// What API servers have answered to the node. Only `recover` asks.
-    pub answers: BTreeMap<Query, Result<Value, String>>,
 }
 
 /// The manifest of a pod that is not one of kubeadm, such as kube-vip. It can lie outside of the kubelet's folder.
@@ -106,21 +103,6 @@ impl OtherPod {
         let mut mounts = self.mounts.iter().filter(is_narrow);
         mounts.any(|mount| files.iter().any(|file| Path::new(file).starts_with(mount)))
     }
-}
-
-/// In the order in which they depend on each other.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Query {
-    Ready,
-    /// The server in `admin.conf`: often a virtual IP or a load balancer.
-    Endpoint,
-    /// With the kubeconfig of a component or of the kubelet.
-    Lease(&'static str),
-    Node,
-    /// Whether a renewed `admin.conf` has rights.
-    Admin,
-    /// The address of a node that SSH has not read.
-    OtherReady(String),
 }
 
 impl ControlPlane {
@@ -186,7 +168,7 @@ impl ControlPlane {
     pub fn lacks(&self, leaf: &Leaf) -> bool {
         let missing: Option<&str> = self
             .fault()
-            .filter(|fault| fault.id == "missing-file")
+            .filter(|fault| fault.kind() == Kind::MissingFile)
             .and_then(|fault| fault.file.as_deref());
         missing.is_some_and(|file| {
             self.is_same_file(&file.replace(".key", ".crt"), &self.path(leaf.file))
@@ -195,7 +177,12 @@ impl ControlPlane {
     }
 
     pub fn serves(&self) -> bool {
-        self.answers.get(&Query::Ready).is_some_and(Result::is_ok)
+        self.health.serving == Serving::Ready
+    }
+
+    /// Whether it has passed all proofs.
+    pub fn works(&self) -> bool {
+        self.serves() && self.fault().is_none()
     }
 }
 
@@ -241,6 +228,18 @@ impl Local {
             .iter()
             .filter(|file| self.control_plane.written.contains_key(*file));
         self.installer.distribution().is_none() && present.count() >= 2
+    }
+
+    /// Whether L1 or M12 says why etcd does not run.
+    pub(crate) fn explains_stopped_etcd(&self) -> bool {
+        let of_etcd: Option<&Fault> = self.control_plane.fault().filter(|fault| fault.link == Link::Etcd);
+        match of_etcd.map(Fault::kind) {
+            _ if !self.is_stopped() => false,
+            Some(Kind::MissingManifest) => true,
+            Some(Kind::SecondManifest) => false,
+            Some(_) if self.has_service() => true,
+            _ => self.manifest().is_some(),
+        }
     }
 
     /// The name of its Node.

@@ -4,30 +4,17 @@ use std::time::Duration;
 
 use upkeep::{
     Error, Result,
-    health::{Link, Outlook, Repair, Swap},
+    health::{Link, Outlook, Repair, Serving, Swap},
     installer::ETCD_SERVICE,
 };
 
 use super::{Node, Planner, Task, restarts::with_old_certificates};
-use crate::{
-    decide::chain,
-    facts::control_plane::{API_SERVER, COMPONENTS, ControlPlane, Query},
-};
+use crate::facts::control_plane::{API_SERVER, COMPONENTS, ControlPlane};
 
 /// For so long after the last repair, a control plane can still be starting, and electing its leaders.
 const STARTING: Duration = Duration::from_secs(120);
 /// The same for a kubelet, and for a container that it starts at once. systemd pauses for 10 s.
 pub const PROMPTLY: Duration = Duration::from_secs(15);
-
-/// How long after the last repair a broken link is worth a wait.
-fn patience(plane: &ControlPlane) -> Duration {
-    match plane.fault().map(|fault| fault.outlook) {
-        Some(Outlook::Lasts) => Duration::ZERO,
-        Some(Outlook::Crashes) => PROMPTLY * 2,
-        Some(Outlook::Settles) => STARTING * 2,
-        _ => STARTING,
-    }
-}
 
 impl Planner<'_> {
     pub fn start_runtime(&mut self, node: &Node) {
@@ -126,16 +113,26 @@ impl Planner<'_> {
         }
         let has_steps: bool = !self.plan.steps.is_empty();
         for node in &nodes {
-            let patience: Duration = patience(&node.local.control_plane);
-            match chain::first(&node.name, &node.local) {
-                _ if has_steps => self.wait(&node.name, "has a working control plane"),
-                Some(broken) if self.history.elapsed < patience => self.wait(&node.name, broken.until),
-                _ => {}
+            if has_steps || self.is_worth_a_wait(&node.local.control_plane) {
+                let first: Link = node
+                    .local
+                    .control_plane
+                    .fault()
+                    .map_or(Link::ApiServer, |fault| fault.link);
+                self.await_links(&node.name, "has a working control plane", first..=Link::Node);
             }
         }
     }
 
-    /// Returns false if it is not worth it.
+    /// A node without a fault and without a proof was not examined.
+    fn is_worth_a_wait(&self, plane: &ControlPlane) -> bool {
+        let patience: Duration = plane
+            .fault()
+            .map_or(STARTING, |fault| fault.patience(!self.history.steps.is_empty()));
+        !plane.works() && self.history.elapsed < patience
+    }
+
+    /// Returns false if its API server has had enough time.
     fn await_api_server(&mut self, node: &Node) -> bool {
         let has_just_changed: bool = self
             .plan
@@ -148,7 +145,7 @@ impl Planner<'_> {
         }
         let can_start: bool = has_just_changed || self.history.elapsed < STARTING;
         if can_start {
-            self.wait(&node.name, "has a ready API server");
+            self.await_links(&node.name, "has a ready API server", Link::ApiServer..=Link::ApiServer);
         }
         can_start
     }
@@ -165,7 +162,7 @@ impl Planner<'_> {
                 .started
                 .get(COMPONENTS[0])
                 .is_some_and(|started| plane.now - started > 60)
-            && matches!(plane.answers.get(&Query::Ready), Some(Err(why)) if why.contains("[-]etcd"));
+            && plane.health.serving == Serving::WithoutEtcd;
         let mut names: Vec<String> = with_old_certificates(&node.local, &tasks);
         for name in COMPONENTS {
             let has_old_view: bool = is_rewound || (misses_etcd && name == API_SERVER);

@@ -163,6 +163,7 @@ impl Planner<'_> {
             self.push(
                 &new.name,
                 Action::Wait {
+                    links: None,
                     until: "has started and has all data",
                     hints,
                 },
@@ -192,6 +193,7 @@ impl Planner<'_> {
         self.push(
             &new.name,
             Action::Wait {
+                links: None,
                 until: "has joined with kubeadm",
                 hints,
             },

@@ -23,11 +23,11 @@ mod survivors;
 mod tests;
 mod unread;
 
-use std::time::Duration;
+use std::{ops::RangeInclusive, time::Duration};
 
 use upkeep::{
     Error, Result,
-    health::{Repair, Swap},
+    health::{Link, Repair, Swap},
 };
 
 pub use self::{
@@ -111,6 +111,11 @@ impl Planner<'_> {
 
     fn wait(&mut self, member: &str, until: &'static str) {
         self.plan.steps.push(Step::wait(member, until));
+    }
+
+    fn await_links(&mut self, node: &str, until: &'static str, links: RangeInclusive<Link>) {
+        let (hints, links) = (Vec::new(), Some(links));
+        self.push(node, Action::Wait { until, hints, links });
     }
 
     /// Those that this run has made or planned on a node.

@@ -157,7 +157,18 @@ impl Planner<'_> {
                 starting.push(node.name);
             }
         }
-        starting.iter().for_each(|name| self.wait(name, "is healthy"));
+        for name in &starting {
+            self.await_member(name);
+        }
+    }
+
+    /// The diagnosis of a node has no probe for a service of etcd.
+    pub fn await_member(&mut self, name: &str) {
+        let is_pod: bool = self.cluster.kubeadm_nodes().any(|node| node.name == name);
+        match is_pod {
+            true => self.await_links(name, "is healthy", Link::Etcd..=Link::Etcd),
+            false => self.wait(name, "is healthy"),
+        }
     }
 
     fn repair(&mut self, node: &Node, renews: bool) {

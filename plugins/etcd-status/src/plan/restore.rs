@@ -332,7 +332,7 @@ impl Planner<'_> {
         }
         let is_up = self.cluster.has_list && self.cluster.at(url).is_some_and(Peer::works);
         if !is_restored || !is_up {
-            self.wait(&first.name, "is healthy");
+            self.await_member(&first.name);
             self.assume_alone(first, url);
         }
         self.cluster.check_one_cluster()?;

@@ -1,6 +1,8 @@
 //! One step of an operation.
 
-use upkeep::health::Repair;
+use std::ops::RangeInclusive;
+
+use upkeep::health::{Link, Repair};
 use upkeep_etcd::{Id, quorum::Margin};
 
 use crate::facts::{
@@ -47,6 +49,8 @@ pub enum Action {
     Wait {
         until: &'static str,
         hints: Vec<String>,
+        /// The links of the node that a poll examines. Without them, it queries the members.
+        links: Option<RangeInclusive<Link>>,
     },
     OnNode(Task),
 }
@@ -131,6 +135,7 @@ impl Step {
             action: Action::Wait {
                 until,
                 hints: Vec::new(),
+                links: None,
             },
             after: None,
             risk: None,

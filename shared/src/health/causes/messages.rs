@@ -6,7 +6,6 @@ use serde::Deserialize;
 use super::Cause;
 use crate::{
     health::{
-        Link,
         case::Case,
         chain::State,
         logs,
@@ -62,11 +61,7 @@ pub fn all() -> Vec<Message> {
 }
 
 pub fn known(case: &Case<'_>) -> Option<Cause> {
-    // One that runs also logs what tenants send. One that has exited can have survived its earlier errors.
-    match case.symptom.state == State::Down || case.symptom.link == Link::PodNetwork {
-        true => explain(case, case.errors().get(..3).unwrap_or(case.errors())),
-        false => explain(case, case.symptom.said.as_slice()),
-    }
+    explain(case, case.last_errors())
 }
 
 /// A kubelet that is stopped has no log that counts, but its program still checks flags.

@@ -5,11 +5,14 @@ mod credentials;
 pub mod disk;
 mod documents;
 pub mod firewall;
+pub mod follow;
 mod host;
 mod lost;
 pub mod messages;
 pub mod names;
 pub mod network;
+pub mod resolver;
+pub mod rivals;
 mod spelling;
 mod units;
 
@@ -31,6 +34,7 @@ const RULES: &[Rule] = &[
     units::without_drop_in,
     documents::manifest_folder,
     documents::missing_manifest,
+    rivals::second_manifest,
     documents::empty_configuration,
     documents::syntax,
     messages::rejected_flag,
@@ -44,11 +48,14 @@ const RULES: &[Rule] = &[
     host::swap,
     names::volumes,
     names::files,
+    resolver::missing_file,
     names::cni_folders,
     names::addresses,
     host::name,
     credentials::expired,
     units::stopped,
+    follow::store::damaged,
+    network::name,
     firewall::closed_port,
     network::route,
     network::wrong_server,
@@ -56,7 +63,9 @@ const RULES: &[Rule] = &[
     network::silent_etcd,
     network::proxy,
     spelling::in_unit,
+    follow::images,
     messages::known,
+    follow::errors,
     spelling::of_flag,
     messages::named_setting,
     units::lost_flags,

@@ -108,7 +108,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
 }
 
 /// The edit, if the setting is more likely wrong than the file.
-fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
+pub fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
     let installed = || {
         let found: &str = case.own.ask(
             "program",

@@ -4,15 +4,15 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::Cause;
+use super::{Cause, follow};
 use crate::health::{
     Reading,
     case::Case,
     chain::State,
     parts::{API_SERVER, ETCD, KUBELET, Part},
     settings::Setting,
-    steps::{correct, editor, is_plain, on_node, plugin, replace},
-    system::{Failure, authority},
+    steps::{correct, editor, on_node, plugin, replace},
+    system::{Failure, Listener, authority},
 };
 
 pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
@@ -40,6 +40,10 @@ pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
                 *port == open.port && (is_any(host) || is_any(open.address) || host == open.address)
             })
         })?;
+    Some(used_by(own, &other))
+}
+
+pub fn used_by(own: &Reading, other: &Listener<'_>) -> Cause {
     let text: String = format!(
         "{} (process {}) uses its port {}",
         other.program, other.process, other.port
@@ -48,7 +52,7 @@ pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
         "stop that program; for its unit, {}",
         on_node(&own.node, &format!("systemctl status {}", other.process))
     );
-    Some(Cause::new("port-taken", text, hint))
+    Cause::new("port-taken", text, hint)
 }
 
 /// The hosts and ports that the part needs, and that give no answer.
@@ -72,27 +76,18 @@ pub fn contains(cidr: &str, host: &str) -> bool {
 }
 
 pub fn route(case: &Case<'_>) -> Option<Cause> {
-    unreached(case).into_iter().find_map(|(host, _)| {
-        host.parse::<IpAddr>().ok()?;
-        let failure = case.own.outcome("route", &host).filter(|outcome| outcome.code != 0)?;
-        let is_barrier = |line: &&str| {
-            ["blackhole ", "unreachable ", "prohibit "]
-                .iter()
-                .any(|kind| line.starts_with(kind))
-                && is_plain(line)
-        };
-        let cause = |hint: String| Cause::new("no-route", format!("the node has no route to {host}"), hint);
-        Some(
-            match case.own.ask("routes", &host)?.lines().map(str::trim).rfind(is_barrier) {
-                Some(route) => cause(on_node(&case.own.node, &format!("ip route del {route}"))).showing(route),
-                None => cause(format!(
-                    "restore its route or interface; {}",
-                    on_node(&case.own.node, "ip route; ip -br addr")
-                ))
-                .showing(failure.text),
-            },
-        )
-    })
+    unreached(case)
+        .into_iter()
+        .find_map(|(host, _)| follow::route::missing(case, host.parse().ok()?))
+}
+
+/// The node itself has just asked for the name.
+pub fn name(case: &Case<'_>) -> Option<Cause> {
+    /// The exit code of curl.
+    const NO_NAME: i32 = 6;
+    let url: &String = case.symptom.unreached.as_ref()?;
+    let (host, _) = authority(url).filter(|_| case.own.outcome("url", url).is_some_and(|one| one.code == NO_NAME))?;
+    Some(follow::name::unresolved(case, &host).unwrap_or_else(|| follow::name::unknown(case, &host)))
 }
 
 /// A server that is down looks the same, so another URL has to answer.

@@ -3,7 +3,7 @@
 use upkeep::health::{Fault, Link, Outlook};
 
 use super::Context;
-use crate::decide::{Finding, Level, chain::explains_stopped_etcd};
+use crate::decide::{Finding, Level};
 
 pub fn broken_links(context: &Context<'_>, findings: &mut Vec<Finding>) {
     // The other checks know more about etcd, and about an API server whose member does not work.
@@ -12,7 +12,7 @@ pub fn broken_links(context: &Context<'_>, findings: &mut Vec<Finding>) {
         Link::Etcd => false,
         link => link < Link::Etcd || context.rows.margin().has_quorum() || !context.facts.is_stacked(),
     };
-    for (machine, local) in context.read().filter(|(_, local)| !explains_stopped_etcd(local)) {
+    for (machine, local) in context.read().filter(|(_, local)| !local.explains_stopped_etcd()) {
         let (node, plane) = (&machine.node, &local.control_plane);
         findings.extend(
             plane

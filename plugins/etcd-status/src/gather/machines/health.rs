@@ -5,16 +5,19 @@ use std::time::Duration;
 use futures::future::join_all;
 use tokio::{net::TcpStream, time::timeout};
 use upkeep::{
-    health::{View, examine},
+    health::{Kind, View, examine, methods::on_node},
     ssh::{Host, Hosts},
+    ui::command,
 };
 
 use crate::{
-    facts::{Local, Machine},
+    facts::{Local, MANIFESTS, Machine, control_plane::ControlPlane},
     gather::parse,
 };
 
 const CONNECTING: Duration = Duration::from_secs(2);
+/// For so many seconds, a file counts as one that this run has renewed.
+const RECENT: i64 = 600;
 
 fn has_kubelet(local: &Local) -> bool {
     local.is_root
@@ -33,13 +36,44 @@ pub async fn add(machines: &mut [Machine], hosts: &Hosts, view: &View) {
         let (Some(own), Ok(local)) = (own.first(), &mut machine.local) else {
             return;
         };
+        let examined = examine(own, &others, &of_node(view, local)).await;
         let plane = &mut local.control_plane;
-        match examine(own, &others, view).await {
+        match examined {
             Ok(health) => plane.health = health,
             Err(error) => plane.unexamined = Some(error.to_string()),
         }
+        name_holder_of_endpoint(&machine.node, plane);
     });
     join_all(each).await;
+}
+
+/// Adds what the files of a node say about its proofs.
+pub fn of_node(view: &View, local: &Local) -> View {
+    let (mut view, plane): (View, &ControlPlane) = (view.clone(), &local.control_plane);
+    let is_new = |written: &i64| plane.now - written < RECENT;
+    view.endpoint = Some(plane.endpoint.clone()).filter(|url| url.starts_with("https://") && !url.contains(' '));
+    view.tests_admin = plane.written.get("admin.conf").is_some_and(is_new)
+        && local
+            .certificate("admin.conf")
+            .is_some_and(|own| own.subject == "kubernetes-admin");
+    view
+}
+
+/// The manifest of a pod such as kube-vip can have been moved aside.
+fn name_holder_of_endpoint(node: &str, plane: &mut ControlPlane) {
+    let Some(pod) = plane.pods_aside().find(|pod| pod.is_system) else {
+        return;
+    };
+    let step: String = on_node(node, &command("mv", [pod.path.as_str(), MANIFESTS]));
+    let hint: String = format!("if the pod {} serves that address, then {step}", pod.name);
+    if let Some(fault) = plane
+        .health
+        .fault
+        .as_mut()
+        .filter(|fault| fault.kind() == Kind::Endpoint)
+    {
+        fault.hint = hint;
+    }
 }
 
 /// Whether this machine gets no connection to an API server.

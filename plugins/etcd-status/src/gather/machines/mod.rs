@@ -2,7 +2,6 @@
 
 pub mod database;
 pub mod health;
-pub mod queries;
 mod raw;
 mod script;
 mod tunnel;

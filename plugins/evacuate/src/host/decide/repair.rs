@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use upkeep::{
     Result,
-    health::{Diagnosis, Fault, Link, Outlook, Repair},
+    health::{Diagnosis, Fault, Kind, Link, Outlook, Repair},
 };
 
 use super::{Case, Next, join::drops_flag};
@@ -12,11 +12,6 @@ use crate::{
     facts::Ready,
     host::facts::{Node, Scene},
 };
-
-/// For so long after the last repair, parts that have just started are worth a wait.
-const SETTLING: Duration = Duration::from_secs(120);
-/// systemd starts a kubelet again after 10 s, and the kubelet reports within 10 more.
-const NEXT_TRY: Duration = Duration::from_secs(25);
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Move<'a> {
@@ -47,11 +42,7 @@ pub fn next<'a>(diagnosis: &'a Diagnosis, done: &[Repair], elapsed: Duration) ->
             Move::Apply(enabling)
         };
     };
-    let patience: Duration = match fault.outlook {
-        Outlook::Settles => SETTLING,
-        _ if done.is_empty() || (fault.needs_user() && fault.link != Link::PodNetwork) => Duration::ZERO,
-        _ => NEXT_TRY,
-    };
+    let patience: Duration = fault.patience(!done.is_empty());
     match fault.repair.clone().filter(is_new) {
         Some(repair) if concerns_etcd(diagnosis, &repair) => Move::Recover(fault),
         Some(Repair::Restart(_)) | None if elapsed < patience => Move::Wait(fault),
@@ -80,7 +71,11 @@ pub fn references<'a>(scene: &Scene, nodes: &'a [Node]) -> Vec<&'a Node> {
     };
     let mut chosen: Vec<&Node> = ready.clone().max_by_key(likeness).into_iter().collect();
     if chosen.iter().all(|node| !node.is_control_plane) {
-        chosen.extend(ready.filter(|node| node.is_control_plane).take(1));
+        // The same fault can have hit all nodes.
+        let others = nodes
+            .iter()
+            .filter(|node| node.name != scene.name && node.is_control_plane);
+        chosen.extend(others.min_by_key(|node| node.ready != Ready::True));
     }
     chosen
 }
@@ -90,7 +85,7 @@ pub fn check_rejoin(case: &Case<'_>, fault: &Fault) -> Result<()> {
     let is_dropped: bool = fault.file.as_deref() == Some("/var/lib/kubelet/kubeadm-flags.env")
         && fault.evidence.iter().any(|line| drops_flag(line));
     // Swap has its own check, and a join sets the flags of etcd itself.
-    if fault.ends_with_join || is_dropped || !is_certain || fault.id == "swap" || fault.link == Link::Etcd {
+    if fault.ends_with_join || is_dropped || !is_certain || fault.kind() == Kind::Swap || fault.link == Link::Etcd {
         return Ok(());
     }
     let why: String = format!("a reset and a join would not help: {}", fault.summary);

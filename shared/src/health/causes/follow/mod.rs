@@ -1,0 +1,98 @@
+//! An error names a thing, and a follow-up examines that thing. This needs no entry for the message.
+//!
+//! Each follow-up needs evidence on the node besides the error, sends no packet, and chooses no repair.
+
+mod bolt;
+mod certificate;
+mod image;
+pub mod name;
+mod named;
+mod path;
+mod permission;
+pub mod route;
+pub mod store;
+
+use self::named::{Named, named};
+use super::{Cause, firewall, network};
+use crate::health::{
+    Link, Reading,
+    case::Case,
+    chain::{State, Symptom},
+    parts::KUBELET,
+};
+
+/// The program whose error is followed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Speaker {
+    /// The kubelet, the runtime or a CNI plugin, which see the files and the network of the node.
+    Node,
+    /// A pod with the network of the node. Its files are others.
+    HostNetwork,
+    /// Any other pod. It shares only the images of the node.
+    Pod,
+}
+
+/// The cause behind an error. Its texts come from a node, and are not escaped.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Followed {
+    /// What is wrong.
+    pub text: String,
+    /// Settings and rules.
+    pub evidence: Vec<String>,
+    /// The step by hand.
+    pub hint: String,
+}
+
+/// For an error that another diagnosis has found. `others` are working nodes.
+pub fn follow(own: &Reading, others: &[Reading], error: &str, speaker: Speaker) -> Option<Followed> {
+    let is_visible = |thing: &Named| match thing {
+        Named::Image(_) => true,
+        Named::Name(_) | Named::Address(..) | Named::TakenPort(_) => speaker != Speaker::Pod,
+        Named::Path(_) | Named::Permission(_) | Named::Certificate(_) | Named::State(_) => speaker == Speaker::Node,
+    };
+    let symptom = Symptom::new(Link::PodNetwork, KUBELET, State::Unfit, "").saying(error);
+    let case = Case::new(own, others, &symptom);
+    let mut things = named(error).into_iter().filter(is_visible);
+    let Cause {
+        text, evidence, hint, ..
+    } = things.find_map(|thing| examine(&case, &thing))?;
+    Some(Followed { text, evidence, hint })
+}
+
+/// A known message has the better step, except for an image.
+pub fn images(case: &Case<'_>) -> Option<Cause> {
+    first(case, |thing| matches!(thing, Named::Image(_)))
+}
+
+pub fn errors(case: &Case<'_>) -> Option<Cause> {
+    first(case, |thing| !matches!(thing, Named::Image(_)))
+}
+
+fn first(case: &Case<'_>, is_wanted: fn(&Named) -> bool) -> Option<Cause> {
+    case.last_errors().iter().find_map(|error| {
+        let mut things = named(error).into_iter().filter(is_wanted);
+        Some(things.find_map(|thing| examine(case, &thing))?.showing(error))
+    })
+}
+
+fn examine(case: &Case<'_>, thing: &Named) -> Option<Cause> {
+    let on_host = |path: &str| case.own.on_host(case.part, path);
+    match thing {
+        Named::Image(reference) => image::missing(case, reference),
+        Named::Name(host) => name::unresolved(case, host),
+        Named::Address(address, port) => {
+            route::missing(case, *address).or_else(|| firewall::on_the_way(case, &address.to_string(), *port))
+        }
+        Named::TakenPort(port) => {
+            let mut open = case.own.listeners();
+            let other = open.find(|open| open.port == *port && open.program != case.part.program())?;
+            Some(network::used_by(case.own, &other))
+        }
+        Named::Certificate(host) => certificate::unfit(case, host.as_deref()),
+        Named::Path(path) => path::missing(case, path, &on_host(path)?),
+        Named::Permission(path) => permission::denied(case, &on_host(path)?),
+        Named::State(path) => store::damaged_file(case, &on_host(path)?),
+    }
+}

@@ -1,0 +1,129 @@
+//! The stored state of a program, as a power cut can damage it. The step sets it aside, and deletes nothing.
+
+use super::{super::Cause, bolt};
+use crate::{
+    health::{
+        Link, Reading,
+        case::Case,
+        chain::State,
+        logs,
+        parts::Part,
+        reading::Entry,
+        steps::{on_node, then_restart},
+    },
+    ui::quoted,
+};
+
+/// A database of a runtime.
+struct Database {
+    unit: &'static str,
+    /// Below the folder of that unit.
+    file: &'static str,
+    /// A part of the names of the functions that use it. The first entry that fits a stack trace counts.
+    user: &'static str,
+    /// What the user loses with it.
+    cost: &'static str,
+}
+
+const IMAGES: &str = "containerd forgets its containers and images, so the node has to pull each image again";
+#[rustfmt::skip]
+const DATABASES: [Database; 5] = [
+    Database { unit: "containerd", file: "io.containerd.snapshotter.v1.overlayfs/metadata.db", user: "snapshots/storage", cost: IMAGES },
+    Database { unit: "containerd", file: "io.containerd.metadata.v1.bolt/meta.db", user: "containerd", cost: IMAGES },
+    Database { unit: "docker", file: "network/files/local-kv.db", user: "libnetwork", cost: "Docker forgets the networks that users have created" },
+    Database { unit: "docker", file: "volumes/metadata.db", user: "volume", cost: "Docker forgets the labels and options of its volumes" },
+    Database { unit: "docker", file: "buildkit/cache.db", user: "buildkit", cost: "Docker forgets its build cache" },
+];
+/// containerd ends with it if its database has two containers with one name.
+const CONTRADICTION: &str = "failed to recover state";
+
+fn folder(case: &Case<'_>) -> String {
+    let mut roots = case
+        .settings
+        .iter()
+        .filter(|setting| ["root", "--root", "data-root", "--data-root"].contains(&setting.key.as_str()));
+    roots
+        .find_map(|setting| setting.path())
+        .map_or_else(|| format!("/var/lib/{}", case.part.name()), str::to_owned)
+}
+
+/// A panic names no file, so this opens each database of a runtime that fails.
+pub fn damaged(case: &Case<'_>) -> Option<Cause> {
+    let (own, unit): (&Reading, &str) = (case.own, case.part.name());
+    if case.symptom.link != Link::Runtime || ![State::Down, State::Silent].contains(&case.symptom.state) {
+        return None;
+    }
+    let root: String = Some(folder(case)).filter(|root| quoted(root) == *root)?;
+    let path = |database: &Database| format!("{root}/{}", database.file);
+    let mut databases = DATABASES
+        .iter()
+        .filter(|database| database.unit == unit && own.has(&path(database)));
+    let is_in_use: bool = case.symptom.state == State::Silent;
+    let opened = databases
+        .clone()
+        .find_map(|database| Some((database, bolt::defect(own, &path(database), is_in_use)?)));
+    let (database, defect): (&Database, &str) = opened.or_else(|| {
+        if case.last_errors().iter().any(|error| error.contains(CONTRADICTION)) {
+            return Some((databases.next_back()?, "contradicts itself"));
+        }
+        let since: i64 = logs::last_start(own, case.part).filter(|_| !is_in_use)?;
+        let trace: &str = own
+            .ask("trace", &format!("{unit} {since}"))
+            .filter(|trace| trace.contains("bbolt"))?;
+        Some((
+            databases.find(|database| trace.contains(database.user))?,
+            "has a damaged page",
+        ))
+    })?;
+    let step: String = match unit {
+        "containerd" => start_empty(own, &root)?,
+        _ => then_restart(case, &set_aside(&path(database))),
+    };
+    let cause = Cause::new(
+        "damaged-state",
+        format!("its database {} {defect}", path(database)),
+        format!("to set it aside, {step}; {}", database.cost),
+    );
+    let error = case.last_errors().iter().take(1);
+    Some(
+        error
+            .fold(cause, |cause, line| cause.showing(line))
+            .about(&path(database)),
+    )
+}
+
+/// The databases of containerd refer to each other and to its snapshots. Containers that still run would be orphans. The
+/// folder can be a mount point.
+fn start_empty(own: &Reading, root: &str) -> Option<String> {
+    let start: &str = match own.ask("running", "containerd-shim")? {
+        "" => "systemctl reset-failed containerd; systemctl start containerd kubelet",
+        _ => "systemctl reboot",
+    };
+    let line: String = format!(
+        "systemctl stop kubelet containerd; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d && {{ {start}; }}"
+    );
+    Some(on_node(&own.node, &line))
+}
+
+fn set_aside(path: &str) -> String {
+    format!("mv {path} {path}.damaged.$(date +%s)")
+}
+
+/// A file that a unit has written itself, and that its last error rejects. A setting or a certificate is none.
+pub fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
+    let (Part::Unit(_), State::Down) = (case.part, &case.symptom.state) else {
+        return None;
+    };
+    let is_state: bool = path.starts_with(&format!("{}/", folder(case)))
+        && !path.contains("/pki/")
+        && !case.own.files(case.part).iter().any(|file| file == path)
+        && matches!(case.own.entry(path)?, Entry::File | Entry::Empty);
+    is_state.then(|| {
+        let step: String = then_restart(case, &set_aside(path));
+        let hint: String = format!(
+            "to set it aside, {step}; {} then forgets what it had recorded there",
+            case.part
+        );
+        Cause::new("damaged-state", format!("it cannot read its state in {path}"), hint).about(path)
+    })
+}
