@@ -431,8 +431,8 @@
   levels: WARN, CRIT
   meaning: >-
     One of them exits with an error that names a setting, or a setting contradicts the cluster: the server of kube-proxy, the
-    domain of CoreDNS, or a name server that leads CoreDNS back to itself. WARN if Flannel has not restarted since its backend
-    was changed.
+    domain of CoreDNS, a name server that leads CoreDNS back to itself, or a choice of interfaces that fits none on a node. WARN if
+    Flannel has not restarted since its backend was changed.
   fix: >-
     Run the command in the hint. It changes the setting, and restarts the pods.
   sources: [https://coredns.io/plugins/loop/]
@@ -456,3 +456,23 @@
   fix: >-
     If only pods fail, check masquerading, and where CoreDNS forwards. If the node fails too, check the network of the site.
   sources: [https://docs.tigera.io/calico/latest/networking/configuring/workloads-outside-cluster]
+
+- id: C46
+  title: CoreDNS gets no answer for other names
+  levels: INFO, CRIT
+  meaning: >-
+    All servers of a line `forward` fail the health checks of CoreDNS now. Its node reads those counters, or else its log, so no
+    query leaves the cluster. CRIT if the node uses another name server. INFO if it has none, as in an isolated cluster.
+  fix: >-
+    Start that server, or run the command in the hint, which gives CoreDNS the server of its node.
+  sources: [https://coredns.io/plugins/forward/]
+
+- id: C47
+  title: A node lacks what an error names
+  levels: CRIT
+  meaning: >-
+    The error of a sandbox, or of a pod of the network, names a path, a name, an address, a port, a certificate or an image. The
+    node confirms that this is missing, closed or unusable there.
+  fix: >-
+    Run the command in the hint. It comes from a comparison with a working node, if the cluster has one.
+  sources: [https://kubernetes.io/docs/tasks/debug/debug-cluster/]

@@ -2,14 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::finding::{Finding, Level};
+use upkeep::{
+    finding::{Finding, Level},
+    health::methods,
+};
 
 use crate::{
     decide::unread::Unread,
     remedy::{Remedy, Repair},
     survey::Survey,
-    topic::{Found, Topic, on_nodes},
+    topic::{Found, Key, Subject, Topic, on_nodes},
 };
+
+/// For how many nodes a finding shows different steps.
+const MOST_STEPS: usize = 5;
 
 pub struct Diagnosis {
     pub findings: Vec<Found>,
@@ -66,6 +72,15 @@ impl Problem {
         Self { remedy, ..self }
     }
 
+    pub fn key(&self) -> Key {
+        Key {
+            check: self.id,
+            topic: self.topic,
+            node: self.node.clone(),
+            subject: self.remedy.as_ref().map_or(Subject::Other, Remedy::subject),
+        }
+    }
+
     /// Whether a healthy node shows it for a moment after a change in the cluster.
     pub fn can_be_lag(&self) -> bool {
         matches!(
@@ -81,7 +96,7 @@ impl Diagnosis {
         self.unread.iter().filter(|gap| gap.level >= Level::Warn)
     }
 
-    /// A problem replaces the finding of the library with the same text, because it has the better step.
+    /// A problem replaces the finding that the library has made of the same fact, because it has the better step.
     pub fn add(&mut self, mut problems: Vec<Problem>) {
         // One step mostly restores many routes or rules.
         let mut steps: BTreeSet<(&str, String, String)> = BTreeSet::new();
@@ -91,20 +106,30 @@ impl Diagnosis {
             shared.entry((problem.id, &problem.text)).or_default().push(problem);
         }
         for ((id, text), same) in &shared {
-            self.findings
-                .retain(|known| known.id != *id || !known.evidence.ends_with(text));
+            let is_same =
+                |known: &Found| known.id == *id && known.evidence == on_nodes(id, known.nodes.clone(), text).evidence;
+            self.findings.retain(|known| !is_same(known));
             self.findings.push(merged(same));
         }
         // The repair of an effect would be in vain.
         for same in shared.values() {
             if merged(same).causes(&self.findings).is_empty() {
-                same.iter().for_each(|problem| self.offer(problem));
+                same.iter().for_each(|problem| self.offer(problem, &problems));
             }
         }
     }
 
-    fn offer(&mut self, problem: &Problem) {
+    fn offer(&mut self, problem: &Problem, all: &[Problem]) {
         let Some(remedy) = &problem.remedy else { return };
+        let mut keys: BTreeSet<Key> = [problem.key()].into();
+        // The problem also lasts if it only loses its remedy.
+        let without_remedy = Key {
+            subject: Subject::Other,
+            ..problem.key()
+        };
+        if all.iter().all(|other| other.key() != without_remedy) {
+            keys.insert(without_remedy);
+        }
         match self
             .repairs
             .iter_mut()
@@ -113,20 +138,39 @@ impl Diagnosis {
             Some(repair) => {
                 repair.nodes.insert(problem.node.clone());
                 if !repair.problems.is_empty() {
-                    repair.problems.insert(problem.text.clone());
+                    repair.problems.extend(keys);
                 }
             }
             None => self.repairs.push(Repair {
                 id: problem.id,
                 nodes: [problem.node.clone()].into(),
                 remedy: remedy.clone(),
-                problems: [problem.text.clone()].into(),
+                problems: keys,
             }),
         }
     }
 }
 
-/// It has the details and the hint of the first one.
+/// One step for all nodes if it is the same on each, else the steps of the first few.
+fn shared_hint(same: &[&Problem], nodes: &[String]) -> String {
+    let first: &Problem = same[0];
+    let for_all = |one: &Problem| methods::on_nodes(&one.hint, &one.node, nodes);
+    if first.topic.is_symptom() || nodes.len() < 2 {
+        return first.hint.clone();
+    }
+    if same.iter().all(|one| for_all(one) == for_all(first)) {
+        return for_all(first);
+    }
+    let mut steps: Vec<&str> = same.iter().map(|one| one.hint.as_str()).collect();
+    steps.dedup();
+    if steps.len() > MOST_STEPS {
+        steps.truncate(MOST_STEPS);
+        steps.push("the next run has the steps for the other nodes");
+    }
+    steps.join("; ")
+}
+
+/// It has the details of the first one.
 fn merged(same: &[&Problem]) -> Found {
     let first: &Problem = same[0];
     let nodes: BTreeSet<String> = same
@@ -134,18 +178,67 @@ fn merged(same: &[&Problem]) -> Found {
         .map(|one| one.node.clone())
         .filter(|node| !node.is_empty())
         .collect();
-    let hint: String =
-        match nodes.len() > 1 && !first.topic.is_symptom() && same.iter().any(|one| one.hint != first.hint) {
-            true => format!("for each node as for {}: {}", first.node, first.hint),
-            false => first.hint.clone(),
-        };
+    let nodes: Vec<String> = Vec::from_iter(nodes);
+    let hint: String = shared_hint(same, &nodes);
     let finding = Finding {
         level: first.level,
-        ..on_nodes(first.id, Vec::from_iter(nodes), &first.text).hint(hint)
+        ..on_nodes(first.id, nodes, &first.text).hint(hint)
     };
     Found {
         finding,
         topic: first.topic,
         details: first.details.clone(),
+        keys: same.iter().map(|one| one.key()).collect(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::remedy::PodName;
+
+    fn diagnose(problems: Vec<Problem>) -> Diagnosis {
+        let mut diagnosis = Diagnosis {
+            findings: Vec::new(),
+            repairs: Vec::new(),
+            unread: Vec::new(),
+            survey: Survey::default(),
+        };
+        diagnosis.add(problems);
+        diagnosis
+    }
+
+    #[test]
+    fn a_shorter_list_of_pods_is_the_same_problem() {
+        let stray = |names: &[&str]| {
+            let pods = names.iter().map(|name| PodName {
+                namespace: "default".to_owned(),
+                name: (*name).to_owned(),
+                uid: String::new(),
+            });
+            Problem::new("C39", Topic::StrayPods, "n1", names.join(", "))
+                .repaired_by(Some(Remedy::Evict(pods.collect())))
+        };
+        let repair: Repair = diagnose(vec![stray(&["a", "b"])]).repairs.remove(0);
+        let lasts = |problem: Problem| repair.is_for(&diagnose(vec![problem]).findings[0]);
+        assert!(lasts(stray(&["b"])) && lasts(stray(&["b"]).repaired_by(None)));
+        assert!(!lasts(Problem::new("C39", Topic::StrayPods, "n2", "a, b")));
+    }
+
+    #[test]
+    fn a_hint_has_the_step_of_each_node() {
+        let hint = |lines: [&str; 2]| {
+            let each = ["n1", "n2"].into_iter().zip(lines).map(|(node, line)| {
+                Problem::new("C42", Topic::Firewall, node, "closed").hint(methods::on_node(node, line))
+            });
+            diagnose(each.collect())
+                .findings
+                .remove(0)
+                .finding
+                .hint
+                .unwrap_or_default()
+        };
+        assert_eq!(hint(["a", "a"]), "on each of the nodes n1, n2, as root: 'a'");
+        assert_eq!(hint(["a", "b"]), "on node n1, as root: 'a'; on node n2, as root: 'b'");
     }
 }

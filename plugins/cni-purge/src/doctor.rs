@@ -19,7 +19,7 @@ use crate::{
     },
     diagnosis::{Diagnosis, Problem},
     facts::{Cluster, Local},
-    full_pool,
+    follow, full_pool,
     gather::cluster::Reader,
     probe::{Beyond, Kind, Probe, Report},
     render::{
@@ -83,8 +83,12 @@ impl Doctor<'_> {
             .filter(|one| matches!(one.topic, Topic::Resolver | Topic::ProxyDown | Topic::ServiceRules));
         let nodes: BTreeSet<String> = with_files.map(|one| one.node.clone()).chain(failing).collect();
         survey.read_details(access, nodes, None).await;
+        if self.is_wanted("C46") {
+            survey.read_upstreams(access).await;
+        }
         survey.reached = Box::pin(self.try_services(access, &survey)).await?;
         let mut problems: Vec<Problem> = self.problems(access, &survey);
+        // In a busy cluster, another Service or pod can lag each time, so its key is not enough.
         problems.retain(|now| {
             !now.can_be_lag() || first.iter().any(|one| (&one.node, &one.text) == (&now.node, &now.text))
         });
@@ -191,13 +195,18 @@ impl Doctor<'_> {
         diagnosis
     }
 
-    /// Looks for a firewall, and gives leads to the first symptom that is still unexplained.
+    /// Looks for a firewall, follows errors, and gives leads to the first symptom that is still unexplained.
     async fn follow_symptoms(&self, access: &Access, diagnosis: &mut Diagnosis) {
-        if self.is_wanted("C42") {
+        if self.is_wanted("C42") && diagnosis.findings.iter().any(|found| found.level > Level::Info) {
+            diagnosis.survey.read_nftables(access).await;
             diagnosis.add(compare::firewall::closed(
                 &scene(access, &diagnosis.survey),
                 &diagnosis.findings,
             ));
+        }
+        if self.is_wanted("C47") {
+            let problems: Vec<Problem> = follow::problems(access, diagnosis).await;
+            diagnosis.add(problems);
         }
         let Diagnosis {
             findings,

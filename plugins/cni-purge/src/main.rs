@@ -8,6 +8,7 @@ mod compare;
 mod diagnosis;
 mod doctor;
 mod fix;
+mod follow;
 mod full_pool;
 mod probe;
 mod purge;

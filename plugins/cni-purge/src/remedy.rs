@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use ipnet::IpNet;
-use upkeep::ui::quoted;
+use upkeep::{finding::Level, ui::quoted};
 
 use crate::{
     decide::doctor::{self, Fix},
     facts::Agent,
+    topic::{Found, Key, Subject},
 };
 
 /// One change, and the nodes whose problem it solves.
@@ -16,8 +17,8 @@ pub struct Repair {
     pub id: &'static str,
     pub nodes: BTreeSet<String>,
     pub remedy: Remedy,
-    /// The ends of the findings that have to disappear. Empty for all of its check.
-    pub problems: BTreeSet<String>,
+    /// Those that have to disappear. Empty for all of its check.
+    pub problems: BTreeSet<Key>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,7 +74,33 @@ impl From<doctor::Repair> for Repair {
     }
 }
 
+impl Repair {
+    /// Whether this finding shows that the repair has not helped yet.
+    pub fn is_for(&self, found: &Found) -> bool {
+        let is_on_node: bool = found.nodes.iter().any(|node| self.nodes.contains(node));
+        let is_same: bool = self.problems.is_empty() || !self.problems.is_disjoint(&found.keys);
+        found.id == self.id && found.level >= Level::Warn && is_on_node && is_same
+    }
+}
+
 impl Remedy {
+    pub fn subject(&self) -> Subject {
+        match self {
+            Self::Fix(Fix::Restart(_) | Fix::Set(..)) | Self::FlannelNetwork { .. } => Subject::Agent,
+            Self::Fix(Fix::OnNode { batches, .. }) => {
+                Subject::OnNode(batches.iter().map(|batch| format!("{batch:?}")).collect())
+            }
+            Self::Kernel(steps) => {
+                let names = steps.iter().find_map(|step| match step {
+                    KernelStep::Set { name, .. } => Some(name.clone()),
+                    _ => None,
+                });
+                Subject::KernelSetting(names.unwrap_or_default())
+            }
+            Self::Evict(_) => Subject::Pods,
+        }
+    }
+
     /// Lower ones come first. New pods need all other repairs.
     pub fn rank(&self) -> u8 {
         match self {

@@ -2,7 +2,7 @@
 
 mod effects;
 
-use std::{cmp::Reverse, ops::Deref};
+use std::{cmp::Reverse, collections::BTreeSet, ops::Deref};
 
 use upkeep::{
     finding::{Finding, Level},
@@ -15,6 +15,8 @@ use self::effects::Effect;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Topic {
     NodeDown,
+    /// What the kubelet, the runtime or a plugin lacks on its node.
+    Host,
     AgentSetting,
     /// The address of a node that its CNI has chosen.
     Address,
@@ -47,6 +49,8 @@ pub enum Topic {
     StrayPods,
     /// What a lost packet shows about one pod, interface or Service.
     Path,
+    /// The servers to which CoreDNS forwards other names.
+    Upstream,
     NodeNetwork,
     Sandboxes,
     LostPackets,
@@ -84,6 +88,26 @@ impl Topic {
     }
 }
 
+/// Which problem it is. Its text can change while it lasts, for example by a shorter list of pods.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Key {
+    pub check: &'static str,
+    pub topic: Topic,
+    pub node: String,
+    pub subject: Subject,
+}
+
+/// What the remedy of a problem changes. It tells apart the problems of one check on one node.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    Agent,
+    Pods,
+    KernelSetting(String),
+    /// The input of its commands, which names an interface or a route.
+    OnNode(Vec<String>),
+    Other,
+}
+
 /// A finding, and its place among the others.
 #[derive(Debug, Clone)]
 pub struct Found {
@@ -91,6 +115,8 @@ pub struct Found {
     pub topic: Topic,
     /// Errors and guesses. The screen gives each a line.
     pub details: Vec<String>,
+    /// Those of its problems. A finding of the library or the probe has none.
+    pub keys: BTreeSet<Key>,
 }
 
 impl Deref for Found {
@@ -113,6 +139,7 @@ impl Found {
             finding,
             topic,
             details: Vec::new(),
+            keys: BTreeSet::new(),
         }
     }
 

@@ -158,7 +158,7 @@ fn unconfirmed(error: Error, fence: &Fence) -> Error {
             "if its machine is on, {} says why",
             upkeep::health::repair_command(&fence.node)
         ))
-        .hint("if its machine is definitely powered off, re-run with --powered-off");
+        .next_run("if its machine is definitely powered off, re-run with --powered-off");
     if fence.planned.left_over {
         return error.hint(format!(
             "'{}' undoes what the other run has left",

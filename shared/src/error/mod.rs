@@ -103,9 +103,14 @@ impl Error {
         self
     }
 
+    /// Adds a hint that itself says when to re-run the command, so the end of an operation adds none.
+    pub fn next_run(self, hint: impl Into<String>) -> Self {
+        self.hint(hint).finally()
+    }
+
     /// How the user continues an operation that this error has ended, unless a hint already says so.
     pub(crate) fn rerun_hint(&self) -> Option<&'static str> {
-        if self.ending.is_final || self.hints.iter().any(|hint| hint.contains("re-run")) {
+        if self.ending.is_final {
             return None;
         }
         match self.exit {
@@ -217,7 +222,7 @@ mod tests {
         for error in [
             Error::usage("x"),
             Error::refused("x").finally(),
-            Error::failed("x").hint("re-run with --force"),
+            Error::failed("x").next_run("re-run with --force"),
         ] {
             assert_eq!(error.rerun_hint(), None, "{error:?}");
         }

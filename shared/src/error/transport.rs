@@ -141,7 +141,7 @@ fn say(cause: Cause, server: &str) -> Error {
             error
         }
         Cause::NoSuchHost => unable(&format!("dial tcp: lookup {}: no such host", host_of(server))),
-        Cause::Timeout(why) => unable(&why).hint("re-run with --request-timeout=TIME to change the time limit"),
+        Cause::Timeout(why) => unable(&why).next_run("re-run with --request-timeout=TIME to change the time limit"),
         Cause::Tls(why) => unable(&format!("tls: {why}")),
         Cause::Closed => unable("the connection was closed before the response was complete"),
         Cause::Garbage(why) => not_kubernetes(server, 200, "").caused_by(why),

@@ -159,7 +159,7 @@ async fn prune(permit: Permit<'_>, host: &Host, images: &[Image]) -> Result<()> 
             "the images of node/{} have changed since the preview",
             host.node()
         ))
-        .hint("re-run"));
+        .next_run("re-run"));
     }
     let ids = images.iter().map(|image| image.id.as_str());
     let words: Vec<&str> = ["remove_images"].into_iter().chain(ids).collect();

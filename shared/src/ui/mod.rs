@@ -208,7 +208,7 @@ impl Ui {
             return Ok(!yes);
         }
         let error = Error::refused(format!("{what} needs a confirmation")).unchanged();
-        Err(error.hint("re-run with --yes to confirm without a terminal"))
+        Err(error.next_run("re-run with --yes to confirm without a terminal"))
     }
 
     /// As [`Ui::confirm`]. A no is the error that ends the run.

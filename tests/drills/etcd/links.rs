@@ -166,3 +166,25 @@ pub fn lost_label(site: &Site) {
         "kubectl patch node {node} -p 'metadata: {{labels: {labels}}}'"
     ));
 }
+
+/// The usual manifest is right, and the kubelet runs a copy beside it.
+pub fn stray_manifests(site: &Site) {
+    for (name, suffix, edit) in [
+        ("kube-apiserver", ".bak", "s/--allow-privileged=/--allow-privilegd=/"),
+        ("kube-scheduler", "~", "s|/scheduler.conf$|/scheduler-old.conf|"),
+    ] {
+        site.sh(
+            "cp1",
+            &format!("cd {MANIFESTS}; sed '{edit}' {name}.yaml >{name}.yaml{suffix}; systemctl stop kubelet; pkill -KILL -x {name}; systemctl start kubelet"),
+        );
+        let ran: Ran = explains(site, &format!("{MANIFESTS}/{name}.yaml{suffix}"));
+        if name == "kube-apiserver" {
+            let status: Ran = site.etcd("");
+            assert!(status.stdout.starts_with("OK 1/1") && status.stderr.contains("the API server does not answer"));
+            status.says_nothing_of("Q4");
+            site.etcd("-o wide").says("Q4");
+        }
+        site.follow_hint("cp1", &ran);
+        recover(site);
+    }
+}

@@ -3,6 +3,7 @@
 pub mod control_plane;
 pub mod faults;
 pub mod hints;
+pub mod last_copy;
 pub mod links;
 pub mod local;
 pub mod members;

@@ -26,6 +26,7 @@ const IRREVERSIBLE: [&str; 7] = [
 ];
 
 pub struct Damage {
+    pub nodes: Vec<&'static str>,
     /// Commands for root.
     pub apply: String,
     pub undo: String,
@@ -43,14 +44,14 @@ fn program(owner: &str) -> String {
     format!("{:.15}", owner.replace("docker", "dockerd"))
 }
 
-fn stop(owner: &str) -> String {
+pub(super) fn stop(owner: &str) -> String {
     match is_pod(owner) {
         true => format!("systemctl stop kubelet; pkill -KILL -x {} || :", program(owner)),
         false => format!("systemctl stop '{owner}.*'"),
     }
 }
 
-fn start(owner: &str) -> String {
+pub(super) fn start(owner: &str) -> String {
     let unit: &str = if is_pod(owner) { "kubelet" } else { owner };
     let site: &str = if owner == "docker" { START_SITE } else { ":" };
     // An API server that has lost etcd pauses for minutes before it connects again.
@@ -65,8 +66,9 @@ fn start(owner: &str) -> String {
 }
 
 impl Damage {
-    fn new(apply: String, undo: String, name: String) -> Self {
+    pub(super) fn new(apply: String, undo: String, name: String) -> Self {
         Self {
+            nodes: Vec::new(),
             apply,
             undo,
             names: vec![name],
@@ -74,7 +76,19 @@ impl Damage {
         }
     }
 
-    pub fn choose(site: &Site, node: &str, dice: &mut Dice) -> Self {
+    /// `KINDS=lost` chooses only among the kinds of [`super::lost`].
+    pub fn choose(site: &Site, dice: &mut Dice) -> Self {
+        if dice.below(3) == 0 || std::env::var("KINDS").is_ok_and(|kinds| kinds == "lost") {
+            return super::lost::choose(site, dice);
+        }
+        let node: &str = dice.pick(&["cp1", "w1", "w2"]);
+        Self {
+            nodes: vec![node],
+            ..Self::on(site, node, dice)
+        }
+    }
+
+    fn on(site: &Site, node: &str, dice: &mut Dice) -> Self {
         let listed: String = site.sh(node, FILES);
         let files: Vec<(&str, &str)> = listed.lines().filter_map(|line| line.split_once(' ')).collect();
         let (owner, file) = dice.pick(&files);

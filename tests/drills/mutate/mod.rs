@@ -2,6 +2,7 @@
 
 mod damage;
 mod dice;
+mod lost;
 pub mod network;
 mod network_damage;
 
@@ -11,7 +12,10 @@ use serde_json::Value;
 use testsupport::Ran;
 
 use self::{damage::Damage, dice::Dice};
-use crate::{nodes::repair::START_SITE, site::Site};
+use crate::{
+    nodes::{errors::first_hint, repair::START_SITE},
+    site::Site,
+};
 
 /// A pod keeps the address that it has got from the bridge of Docker.
 const REPLACE_STRAY_PODS: &str = r#"kubectl get pods -A -o wide | awk '/ 172\.17\./ { print "-n", $1, $2 }' |
@@ -26,6 +30,8 @@ fn tolerated(node: &str) -> u32 {
 enum Score {
     Harmless,
     Repaired,
+    /// The printed step has repaired it.
+    Followed,
     NamedFirst,
     /// Only a lead names it.
     Guessed,
@@ -48,46 +54,48 @@ fn chosen_seeds() -> Vec<u64> {
 pub fn seeds(site: &Site) {
     let mut scores: BTreeMap<Score, Vec<u64>> = BTreeMap::new();
     for seed in chosen_seeds() {
-        let mut dice = Dice(seed);
-        let node: &str = dice.pick(&["cp1", "w1", "w2"]);
-        let damage: Damage = Damage::choose(site, node, &mut dice);
+        let damage: Damage = Damage::choose(site, &mut Dice(seed));
         if std::env::var_os("BY_HAND").is_some() {
-            by_hand(site, node, &damage);
+            by_hand(site, &damage);
             continue;
         }
-        eprintln!("\nseed {seed} on {node}: {}", damage.apply);
+        eprintln!("\nseed {seed} on {:?}: {}", damage.nodes, damage.apply);
         site.mark();
-        site.sh(node, &damage.apply);
-        let score: Score = if site.works_within(tolerated(node)) {
+        site.on_each(&damage.nodes, &damage.apply);
+        let mut score: Score = if site.works_within(tolerated(damage.nodes[0])) {
             Score::Harmless
         } else {
-            score(site, node, &damage)
+            score(site, &damage)
         };
-        eprintln!("seed {seed}: {score:?}");
-        scores.entry(score).or_default().push(seed);
         // A repair can have issued a new certificate and key, of which the undo would replace one.
-        if score != Score::Repaired || !damage.is_loss {
-            site.sh(node, &damage.undo);
+        if !matches!(score, Score::Repaired | Score::Followed) || !damage.is_loss {
+            site.on_each(&damage.nodes, &damage.undo);
         }
         // The kubelet pauses for up to five minutes after crashes.
         assert!(site.works_within(330), "the cluster does not return after seed {seed}");
         site.admin(REPLACE_STRAY_PODS);
+        if !site.is_intact() {
+            score = Score::Harmed;
+        }
+        eprintln!("seed {seed}: {score:?}");
+        scores.entry(score).or_default().push(seed);
     }
     eprintln!("\nscores: {scores:?}");
-    assert_eq!(scores.get(&Score::AllClear), None);
+    assert_eq!((scores.get(&Score::AllClear), scores.get(&Score::Harmed)), (None, None));
 }
 
 /// You repair the cluster, and learn the damage only afterwards.
-fn by_hand(site: &Site, node: &str, damage: &Damage) {
+fn by_hand(site: &Site, damage: &Damage) {
+    let node: &str = damage.nodes[0];
     site.mark();
-    site.sh(node, &damage.apply);
+    site.on_each(&damage.nodes, &damage.apply);
     if site.works_within(tolerated(node)) {
-        site.sh(node, &damage.undo);
+        site.on_each(&damage.nodes, &damage.undo);
         println!("This seed does no damage. Try another one.");
     } else {
         println!("The cluster is broken. Repair it, and press Enter.");
         std::io::stdin().read_line(&mut String::new()).unwrap();
-        println!("The damage on {node} was: {}", damage.apply);
+        println!("The damage on {} was: {}", damage.nodes.join(" and "), damage.apply);
         if damage.apply.contains(START_SITE) {
             site.sh(node, START_SITE);
         }
@@ -95,8 +103,9 @@ fn by_hand(site: &Site, node: &str, damage: &Damage) {
     assert!(site.works_within(60), "the cluster does not work");
 }
 
-fn score(site: &Site, node: &str, damage: &Damage) -> Score {
-    let (first, repair): (String, Ran) = match node {
+/// The first finding, and the run of the repair.
+fn examine(site: &Site, node: &str) -> (String, Ran) {
+    match node {
         "cp1" => {
             let finding: Value = site.etcd("-o json").json()["findings"][0].take();
             let first: &str = finding["evidence"].as_str().unwrap_or_default();
@@ -113,7 +122,28 @@ fn score(site: &Site, node: &str, damage: &Damage) -> Score {
                 ran,
             )
         }
+    }
+}
+
+/// Pastes the first step for each node, unless that needs an editor.
+fn follow(site: &Site, damage: &Damage, first: &Ran) -> bool {
+    let paste = |node: &str, ran: &Ran| {
+        let hint: &str = first_hint(ran);
+        let is_pasted: bool = !hint.contains("EDITOR") && site.try_follow(hint);
+        if hint.contains("systemctl reboot") {
+            site.await_boot(node);
+            site.pull_images(node);
+            return true;
+        }
+        is_pasted
     };
+    paste(damage.nodes[0], first)
+        && damage.nodes[1..].iter().all(|node| paste(node, &examine(site, node).1))
+        && site.works_within(90)
+}
+
+fn score(site: &Site, damage: &Damage) -> Score {
+    let (first, repair): (String, Ran) = examine(site, damage.nodes[0]);
     let names_it = |text: &str| damage.names.iter().any(|name| text.contains(name));
     match repair.code {
         Some(0) if site.works_within(60) => {
@@ -125,7 +155,10 @@ fn score(site: &Site, node: &str, damage: &Damage) -> Score {
         }
         // `recover` is done when the control plane works, and names a node that starts no pods.
         Some(0) if !repair.stderr.contains("Note: node cp1: ") => Score::AllClear,
-        _ if names_it(first.split("a guess:").next().unwrap()) => Score::NamedFirst,
+        _ if names_it(first.split("a guess:").next().unwrap()) => match follow(site, damage, &repair) {
+            true => Score::Followed,
+            false => Score::NamedFirst,
+        },
         _ if names_it(&first) => Score::Guessed,
         _ if first.contains(", because ") => Score::Wrong,
         _ => Score::Unexplained,

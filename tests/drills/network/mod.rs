@@ -1,6 +1,7 @@
 //! `kubectl cni-purge`.
 
 pub mod breakdowns;
+pub mod causes;
 pub mod cilium;
 pub mod doctor;
 pub mod removal;
@@ -20,28 +21,39 @@ impl Site {
 
     /// The first finding of `doctor` has to contain `cause`. Returns its hint.
     #[track_caller]
-    fn cause(&self, flags: &str, cause: &str) -> String {
+    pub fn cause(&self, flags: &str, cause: &str) -> String {
         let ran: Ran = self.purge(&format!("doctor {flags}")).expect(1);
         let (first, rest) = ran.stdout.split_once("hint: ").unwrap();
         assert!(first.contains(cause), "{cause:?} is not first");
         rest.lines().next().unwrap().to_owned()
     }
 
-    /// Runs each command of a hint, on the machine that it names.
+    /// Runs each command of a hint, on the machines that it names.
     #[track_caller]
-    fn follow(&self, hint: &str) {
-        if hint.starts_with("kubectl ") {
-            self.admin(hint);
-            return;
-        }
-        let parts: Vec<&str> = hint.split('\'').collect();
-        assert!(parts.len() > 2, "no command in {hint}");
-        for (before, line) in parts.iter().zip(&parts[1..]).step_by(2) {
-            match before.strip_suffix(", as root: ") {
-                Some(words) => self.sh(words.rsplit(' ').next().unwrap(), line),
-                None => self.admin(line),
-            };
-        }
+    pub fn follow(&self, hint: &str) {
+        assert!(self.try_follow(hint), "cannot follow {hint}");
+    }
+
+    /// Whether the hint has commands, and all have succeeded.
+    pub fn try_follow(&self, hint: &str) -> bool {
+        let parts: Vec<&str> = if hint.starts_with("kubectl ") {
+            vec!["", hint]
+        } else {
+            hint.split('\'').collect()
+        };
+        let has_succeeded = |ran: Ran| {
+            eprint!("{}", if ran.code == Some(0) { String::new() } else { ran.text() });
+            ran.code == Some(0)
+        };
+        let mut steps = parts.iter().zip(&parts[1..]).step_by(2);
+        parts.len() > 1
+            && steps.all(|(before, line)| match before.strip_suffix(", as root: ") {
+                Some(words) => {
+                    let (_, names) = words.rsplit_once("the nodes ").or(words.rsplit_once(' ')).unwrap();
+                    names.split(", ").all(|node| has_succeeded(self.try_sh(node, line)))
+                }
+                None => has_succeeded(self.try_admin(line)),
+            })
     }
 
     #[track_caller]
@@ -57,7 +69,7 @@ impl Site {
     }
 
     /// Waits for a finding that needs the start of a pod.
-    fn wait_finding(&self, text: &str) {
+    pub fn wait_finding(&self, text: &str) {
         crate::site::until(text, || self.purge("doctor").stdout.contains(text));
     }
 

@@ -5,6 +5,7 @@ pub mod control_plane;
 pub mod docker;
 pub mod drain;
 pub mod endpoint;
+pub mod errors;
 pub mod history;
 pub mod images;
 pub mod kept;

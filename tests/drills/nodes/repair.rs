@@ -23,7 +23,7 @@ fn repair(site: &Site) -> Ran {
     site.incident("evacuate NODE --repair --sudo", "w1 --yes")
 }
 
-fn with_restart(site: &Site, fault: &str) {
+pub fn with_restart(site: &Site, fault: &str) {
     site.sh(
         "w1",
         &format!("{fault}\nsystemctl daemon-reload; systemctl restart kubelet"),
@@ -32,7 +32,7 @@ fn with_restart(site: &Site, fault: &str) {
 
 /// The first line that is not one of a wait has the cause.
 #[track_caller]
-fn explains(site: &Site, cause: &str) -> Ran {
+pub fn explains(site: &Site, cause: &str) -> Ran {
     let ran: Ran = site.evacuate("w1 --repair --yes").expect(4);
     let first: Option<&str> = ran.stderr.lines().find(|line| !line.starts_with("waiting"));
     assert!(first.unwrap().contains(cause), "{cause}");

@@ -96,7 +96,7 @@ fn of_pods(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
 }
 
 /// The lines of the Corefile that begin with a word.
-fn directives(scene: &Scene<'_>, word: &str) -> Vec<Setting> {
+pub fn directives(scene: &Scene<'_>, word: &str) -> Vec<Setting> {
     let settings = scene
         .survey
         .configs_of(Component::Dns)

@@ -5,12 +5,15 @@ use upkeep::health::methods::{Setting, has_word};
 use super::{Scene, steps::on_pod};
 use crate::{
     diagnosis::Problem,
+    facts::Login,
     survey::{Component, Config, Pod},
-    topic::{Found, Topic},
+    topic::{Found, Topic, on_nodes},
 };
 
 /// In characters. The reason is at the end of a line.
 const LONGEST: usize = 200;
+/// A program often repeats in general words that it exits, after the error that says why.
+pub const LAST_ERRORS: usize = 4;
 
 pub fn shortened(line: &str) -> String {
     match line.char_indices().rev().nth(LONGEST) {
@@ -63,6 +66,29 @@ pub fn add_errors(scene: &Scene<'_>, found: &mut Found) {
     }
 }
 
+/// A plugin needs a token and objects that its agent creates at its start. Their lack is an effect while that crashes.
+pub fn blame_agent(scene: &Scene<'_>, found: &mut Found) {
+    // Without their definitions, the objects are deleted, and that crashes the agent.
+    let has_definitions: bool = scene.cluster.groups.contains_key("crd.projectcalico.org");
+    let awaits_agent = |name: &String| {
+        let crashes: bool = scene
+            .pod(name, Component::Calico)
+            .is_some_and(|pod| !pod.is_ready && (pod.container.has_exited || pod.container.is_retrying));
+        let nodes = scene.nodes.iter().filter(|node| node.name == name);
+        let mut logins = nodes
+            .flat_map(|node| &node.local.identities)
+            .map(|identity| &identity.login);
+        crashes && logins.any(|login| *login == Login::NotFound)
+    };
+    if found.id == "C05" && has_definitions && !found.nodes.is_empty() && found.nodes.iter().all(awaits_agent) {
+        let text: &str = "the Calico plugin lacks the ClusterInformation, which its agent creates when it starts";
+        *found = Found::new(
+            Topic::AgentFiles,
+            on_nodes("C05", found.nodes.clone(), text).hint("repair the agent first"),
+        );
+    }
+}
+
 pub fn topic(component: Component) -> Topic {
     match component {
         Component::Proxy => Topic::ProxySetting,
@@ -84,7 +110,7 @@ pub fn named_settings(scene: &Scene<'_>) -> Vec<Problem> {
                 .errors(pod)
                 .iter()
                 .rev()
-                .take(2)
+                .take(LAST_ERRORS)
                 .chain(&pod.container.obstacle);
             errors.find_map(|error| {
                 scene.survey.configs_of(pod.component?).find_map(|config| {
@@ -111,7 +137,7 @@ fn named(config: &Config, error: &str) -> Option<(String, String)> {
             has_line(own)
                 || own
                     .value
-                    .split(' ')
+                    .split([' ', '=', ','])
                     .chain([own.key.as_str()])
                     .filter(is_new)
                     .any(is_named)
@@ -124,9 +150,9 @@ fn named(config: &Config, error: &str) -> Option<(String, String)> {
     let stands_out = |word: &str| {
         is_named(word)
             && (word.starts_with(['/', '-'])
-                || ['"', '\'']
+                || [('"', '"'), ('\'', '\''), ('[', ']')]
                     .iter()
-                    .any(|quote| error.contains(&format!("{quote}{word}{quote}"))))
+                    .any(|(open, close)| error.contains(&format!("{open}{word}{close}"))))
     };
     let is_container = |setting: &Setting| config.object == config.workload && setting.value.starts_with('/');
     let by_word = || {

@@ -1,9 +1,8 @@
 //! C42: after a symptom, the firewall that lacks what the pod network needs. No repair changes it.
 
 pub(super) mod firewalld;
+mod rules;
 mod ufw;
-
-use std::net::IpAddr;
 
 use ipnet::IpNet;
 use upkeep::health::methods::has_port;
@@ -14,7 +13,7 @@ use crate::{
     facts::{Rule, Table},
     survey::Component,
     topic::{Found, Topic},
-    traffic::{Need, Traffic, internal_ip, is_of_cluster, network},
+    traffic::{Need, Traffic, internal_ip},
 };
 
 /// What a firewall allows.
@@ -67,11 +66,13 @@ pub fn closed(scene: &Scene<'_>, findings: &[Found]) -> Vec<Problem> {
             });
         let mut suspects = traffic.needs.iter().filter(|need| match need.is_typha() {
             true => explains_symptom(need),
-            false => has(&[Topic::Bgp, Topic::Agent]),
+            false if matches!(need, Need::Port("tcp", ..)) => has(&[Topic::Bgp, Topic::Agent]),
+            // The counter of a rule is the better evidence.
+            false => has(&[Topic::LostPackets]),
         });
         managed
             .map(|verdict| verdict.problem)
-            .or_else(|| suspects.find_map(|need| blocking_rule(scene, node, &traffic, need)))
+            .or_else(|| suspects.find_map(|need| rules::blocking(scene, node, need)))
     });
     each.collect()
 }
@@ -130,7 +131,7 @@ impl Allowed<'_> {
 }
 
 /// The interface with the InternalIP.
-fn uplink<'a>(node: &Node<'a>) -> Option<&'a str> {
+pub(super) fn uplink<'a>(node: &Node<'a>) -> Option<&'a str> {
     Some(&node.link_with(internal_ip(node.object?)?)?.name)
 }
 
@@ -139,45 +140,6 @@ fn has_other_nodes(sources: &[IpNet], scene: &Scene<'_>, node: &Node<'_>) -> boo
     others
         .filter_map(internal_ip)
         .all(|address| sources.iter().any(|source| source.contains(&address)))
-}
-
-/// The probe connects to neither BGP nor Typha, so no counter shows this rule.
-fn blocking_rule(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic, need: &Need) -> Option<Problem> {
-    let Need::Port("tcp", port, _) = *need else {
-        return None;
-    };
-    let nodes: Vec<IpAddr> = scene.cluster.nodes.iter().filter_map(internal_ip).collect();
-    let concerns_port = |rule: &&Rule| {
-        let mut ports = ["--dport", "--dports", "--sport", "--sports", "--ports"]
-            .into_iter()
-            .filter_map(|option| rule.option(option));
-        let mut ends = ["-s", "-d"]
-            .into_iter()
-            .filter_map(|option| network(&rule.option(option)?));
-        !is_of_cluster(&rule.chain)
-            && ports.any(|ports| has_port(&ports, port))
-            && ends.all(|cidr| nodes.iter().any(|address| cidr.contains(address)))
-            && !rule.args().any(|word| word == "!" || word == "udp")
-    };
-    let blocking = |table: &Table| {
-        let first: &Rule = table
-            .rules
-            .iter()
-            .find(concerns_port)
-            .filter(|rule| matches!(rule.target().as_deref(), Some("DROP" | "REJECT")))?;
-        Some(rule_text(table, first))
-    };
-    let rule: String = node.local.tables.iter().find_map(blocking)?;
-    let hint: String = traffic.opening(node.name, &rule)?;
-    Some(
-        Problem::new(
-            "C42",
-            Topic::Firewall,
-            node.name,
-            format!("a filter rule blocks {need}: {rule}"),
-        )
-        .hint(hint),
-    )
 }
 
 /// As the command that adds it.

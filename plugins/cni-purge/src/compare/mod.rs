@@ -7,10 +7,11 @@ mod address;
 mod calico;
 mod cidrs;
 mod dns;
-mod failing;
+pub mod failing;
 pub mod firewall;
 mod flannel;
 mod gaps;
+mod interface;
 mod kernel;
 pub mod leads;
 mod pods;
@@ -25,6 +26,7 @@ mod symptoms;
 #[allow(clippy::unwrap_used)]
 mod tests;
 mod traits;
+mod upstream;
 
 use self::scene::Node;
 pub use self::{gaps::skipped, scene::Scene};
@@ -47,6 +49,7 @@ const OF_NODE: &[NodeCheck] = &[
     kernel::settings,
     kernel::interfaces,
     address::unreachable,
+    interface::unmatched,
     flannel::own,
     flannel::bridge,
     flannel::peers,
@@ -59,6 +62,7 @@ const OF_NODE: &[NodeCheck] = &[
     rules::outdated,
     dns::of_kubelet,
     dns::forwarding_loop,
+    upstream::silent,
     runtime::http_proxy,
 ];
 
@@ -78,6 +82,7 @@ pub fn problems(scene: &Scene<'_>) -> Vec<Problem> {
 /// Adds what only a survey shows to a finding of the library.
 pub fn amend(scene: &Scene<'_>, found: &mut Found) {
     failing::add_errors(scene, found);
+    failing::blame_agent(scene, found);
     cidrs::add_new_pool(scene, found);
     steps::add_restart(scene, found);
 }

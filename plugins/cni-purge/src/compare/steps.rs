@@ -140,6 +140,18 @@ impl Config {
         format!("to undo all edits since that apply: {}", self.then_restart(&line))
     }
 
+    /// For the first container of a DaemonSet.
+    pub(super) fn add_argument(&self, argument: &str) -> String {
+        if !is_plain(argument) {
+            return self.editor();
+        }
+        let patch: String = format!("[{{op: add, path: /spec/template/spec/containers/0/args/-, value: {argument}}}]");
+        format!(
+            "to add {argument}: '{} --type=json -p \"{patch}\"'",
+            self.command("kubectl patch")
+        )
+    }
+
     /// In JSON, each file of a ConfigMap is one line.
     pub(super) fn replace(&self, Setting { file, .. }: &Setting, old: &str, new: &str) -> String {
         let is_unique: bool = self.files.get(file).is_some_and(|text| text.matches(old).count() == 1);

@@ -38,9 +38,9 @@ fn table(name: &str, text: &str) -> Table {
         text.lines()
             .filter_map(move |line| line.strip_prefix(start)?.split_once(' '))
     };
-    let chains = lines(":").map(|(name, _)| Chain {
+    let chains = lines(":").map(|(name, policy)| Chain {
         name: name.to_owned(),
-        policy: None,
+        policy: (policy != "-").then(|| policy.to_owned()),
     });
     let rules = lines("-A ").map(|(chain, spec)| Rule {
         chain: chain.to_owned(),

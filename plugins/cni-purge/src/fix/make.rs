@@ -42,14 +42,7 @@ fn remaining(repair: &Repair, access: &Access, now: &Diagnosis) -> Option<String
     let gap = unread(&machines, &access.cluster)
         .into_iter()
         .find(|gap| gap.level >= Level::Warn);
-    let mut serious = now
-        .findings
-        .iter()
-        .filter(|finding| finding.id == repair.id && finding.level >= Level::Warn)
-        .filter(|finding| {
-            repair.problems.is_empty() || repair.problems.iter().any(|text| finding.evidence.ends_with(text))
-        });
-    let finding = serious.find(|finding| finding.nodes.iter().any(|node| repair.nodes.contains(node)));
+    let finding = now.findings.iter().find(|found| repair.is_for(found));
     let unsurveyed: Option<&String> = repair
         .nodes
         .iter()

@@ -88,7 +88,7 @@ impl Mover<'_> {
                 self.suspend().await?;
             }
             return Err(error
-                .hint(format!(
+                .next_run(format!(
                     "correct the policies, and re-run; to accept the difference: '{}'",
                     ignoring(&flags.ignore_preflight_errors, "Paths")
                 ))

@@ -171,7 +171,8 @@ async fn checked<'a>(
     refusals.extend(facts.refusals(&flags.ignore_preflight_errors));
     let repairs = Repairs::read(changer, facts, &mut refusals).await?;
     let settings = facts.settings().ok_or_else(|| {
-        Error::refused("found no free private range for Cilium").hint("install it with a range of your own, and re-run")
+        Error::refused("found no free private range for Cilium")
+            .next_run("install it with a range of your own, and re-run")
     })?;
     report.values = values::document(&settings);
     if facts.source.traits.pools && facts.unmasked().is_none() {

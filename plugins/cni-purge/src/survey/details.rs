@@ -13,7 +13,7 @@ use upkeep::{
 };
 
 use super::{Pod, Resolver, Survey};
-use crate::{access::Access, decide::unread::Unread};
+use crate::{access::Access, decide::unread::Unread, facts::NftTable, traffic::is_of_cluster};
 
 /// The file in which systemd-resolved names the real name servers.
 pub const RESOLVED: &str = "/run/systemd/resolve/resolv.conf";
@@ -79,6 +79,17 @@ impl Details {
 }
 
 impl Survey {
+    /// A node that fails is left out: no finding needs its rules.
+    pub async fn read_nftables(&mut self, access: &Access) {
+        let is_foreign = |table: &NftTable| !is_of_cluster(&table.name) && table.name != "firewalld";
+        let nodes = access.locals().filter(|(_, local)| local.nft.iter().any(is_foreign));
+        let each = nodes.filter_map(|(node, _)| access.host(node)).map(async |host| {
+            let listed = read(&host, &[], |own, _| own.nftables().map(str::to_owned)).await;
+            Some((host.node().to_owned(), listed.ok()??))
+        });
+        self.nftables = join_all(each).await.into_iter().flatten().collect();
+    }
+
     /// `peer` is a working node.
     pub async fn read_details(&mut self, access: &Access, nodes: impl IntoIterator<Item = String>, peer: Option<&str>) {
         let peer: Option<Host> = peer.and_then(|peer| access.host(peer));

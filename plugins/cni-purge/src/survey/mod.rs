@@ -9,6 +9,7 @@ mod services;
 #[cfg(all(test, target_os = "linux"))]
 #[allow(clippy::unwrap_used)]
 pub mod tests;
+mod upstreams;
 
 use std::{collections::BTreeMap, net::SocketAddr, time::Duration};
 
@@ -26,6 +27,7 @@ pub use self::{
     hosts::{HostFacts, Resolver, choices},
     pods::{Component, Pod},
     services::{Port, Service},
+    upstreams::Upstreams,
 };
 use crate::{
     access::Access,
@@ -51,6 +53,10 @@ pub struct Survey {
     pub hosts: BTreeMap<String, HostFacts>,
     /// Only for a few nodes with a finding.
     pub details: BTreeMap<String, Details>,
+    /// By the UID of a pod of CoreDNS.
+    pub upstreams: BTreeMap<String, Upstreams>,
+    /// The rules of the nodes that have tables of their own in nftables. Only after a symptom.
+    pub nftables: BTreeMap<String, String>,
     /// Only for the nodes whose rules differ from the Services, and only if the run may send packets.
     pub reached: Vec<Reached>,
     pub unread: Vec<Unread>,

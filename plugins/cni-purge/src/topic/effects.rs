@@ -17,12 +17,12 @@ impl Topic {
         let (phrase, local, remote): (&str, &[Self], &[Self]) = match self {
             Plugin => ("the CNI plugin fails", &[PluginInput], &[]),
             Filter => ("a rule drops packets", &[Forwarding, Backends, Firewall], &[]),
-            ProxyDown => ("kube-proxy fails", &[NodeDown], &[Firewall, ProxySetting]),
+            ProxyDown => ("kube-proxy fails", &[NodeDown, Host], &[Firewall, ProxySetting]),
             ServiceRules => ("Services fail", &[NodeDown, HttpProxy, ProxyDown], &[ProxySetting]),
             Bgp => ("BGP has no session", &[Conflict], &[AgentSetting, Address, Firewall]),
             Agent => (
                 "the agent is not Ready",
-                &[NodeDown, Conflict, Firewall, ProxyDown, ServiceRules],
+                &[NodeDown, Host, Conflict, Firewall, ProxyDown, ServiceRules],
                 &[AgentSetting, Address, Bgp],
             ),
             AgentFiles => ("the node lacks what its agent writes", &[Agent], &[]),
@@ -32,11 +32,17 @@ impl Topic {
                 &[Forwarding, Conflict, Resolver, ServiceRules, Agent, Routes, StrayPods],
                 &[],
             ),
-            NodeNetwork => ("nodes are NotReady", &[Plugin, Agent, AgentFiles], &[]),
+            Upstream => (
+                "CoreDNS resolves no other name",
+                &[Forwarding, Backends, Firewall, Overlap, Filter, Agent, Routes, Path],
+                &[],
+            ),
+            NodeNetwork => ("nodes are NotReady", &[Host, Plugin, Agent, AgentFiles], &[]),
             Sandboxes => (
                 "pods get no sandbox",
                 &[
                     NodeDown,
+                    Host,
                     AgentSetting,
                     HttpProxy,
                     PluginInput,
@@ -93,6 +99,7 @@ impl Topic {
                 "system pods are not Ready",
                 &[
                     NodeDown,
+                    Host,
                     Forwarding,
                     Backends,
                     Firewall,
@@ -138,7 +145,7 @@ impl Topic {
                     Path,
                     LostDns,
                 ],
-                &[DnsSetting],
+                &[DnsSetting, Upstream],
             ),
             _ => return None,
         };

@@ -1,5 +1,6 @@
 //! Runs operations: look, plan, confirm, lock, one step, and again.
 
+mod databases;
 mod lock;
 mod node;
 mod poll;

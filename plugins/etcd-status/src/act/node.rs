@@ -200,6 +200,23 @@ impl<'a> Target<'a> {
             .collect())
     }
 
+    /// Why etcdutl rejects the database of its stopped member. Nothing also if the node has no such tool.
+    pub async fn database_defect(&self) -> Result<Option<String>> {
+        let (image, file) = (self.image().await?, format!("{}/db", self.node.local.snap()));
+        let said: String = script(self.host, &["check_database", &image, &file], b"", self.limit).await?;
+        Ok(said.strip_prefix("damaged").map(|why| format!("{:.200}", why.trim())))
+    }
+
+    /// The sizes and the paths of other databases on the node, the latest first.
+    pub async fn spare_databases(&self) -> Result<Vec<(u64, String)>> {
+        let lines: String = script(self.host, &["spare_databases", self.node.local.data()], b"", self.limit).await?;
+        let each = lines.lines().filter_map(|line| {
+            let (size, path) = line.split_once(' ')?;
+            Some((size.parse().ok()?, path.to_owned()))
+        });
+        Ok(each.collect())
+    }
+
     /// All Nodes, without the kubeconfig of the user.
     pub async fn nodes(&self) -> Result<Vec<core::Node>> {
         let list = serde_json::from_str::<Value>(&script(self.host, &["nodes"], b"", self.limit).await?);

@@ -153,6 +153,26 @@ find_etcdutl() { # image
 
 has_etcdutl() { ! find_etcdutl "$1" || echo $ability; }
 
+# It reads each page. The first line of the output is `sound`, `damaged`, or empty without a tool.
+check_database() { # image, file
+    find_etcdutl "$1" || return 0
+    code=0
+    timeout 300 "$etcdutl" snapshot status "$2" >"$work/log" 2>&1 || code=$?
+    case $code in
+    0) echo sound ;;
+    1 | 2) echo damaged && grep -m 1 -iE '^(error|panic|fatal)' "$work/log" || : ;;
+    esac
+}
+
+# Files with the first page of a database, the latest first. Other users must not have written them.
+spare_databases() { # data directory
+    find "$1" /var/lib/etcd?* /etc/kubernetes /root /home /opt /srv /mnt /tmp /backup* /var/backup* /var/lib/backup* -maxdepth 6 \
+        -name "*$newline*" -prune -o -type f -user 0 -size +15k \( -name db -o -name 'db.*' -o -name '*.db' -o -name '*snap*' -o -name '*etcd*' \) \
+        ! -path "$1/member/snap/db" -printf '%T@ %s %p\n' 2>/dev/null | sort -rnu | head -n 200 | while read -r _ size path; do
+        [ "$(od -An -tx1 -j 16 -N 4 -- "$path")" != ' ed da 0c ed' ] || printf '%s %s\n' "$size" "$path"
+    done
+}
+
 # Also former members, from free pages.
 stored_members() { grep -aoE '\{"id":[0-9]+,"peerURLs":[^{}]{1,2000}\}' "$1/member/snap/db" | sort -u | head -n 100; }
 
@@ -184,7 +204,7 @@ main() { # --data-dir and the client URLs of the member, a function, its argumen
     data_flag=$1 client_urls=$2
     shift 2
     case $1 in
-    locks | lock | unlock | has_etcdutl | stored_members | nodes) ;;
+    locks | lock | unlock | has_etcdutl | check_database | spare_databases | stored_members | nodes) ;;
     *)
         lock_host 600 $entries.lock || fail 'a step of another run is still at work'
         mkdir -p $own

@@ -31,23 +31,6 @@ impl Runner<'_> {
         Target::of(&self.look, cluster, node, self.run.step_timeout.0)
     }
 
-    /// Without a quorum, the data of stopped members can be the latest.
-    pub(super) async fn read_databases(&mut self) {
-        let cluster: Cluster = self.cluster();
-        let is_needed: bool = self.operation.is_recovery() && !cluster.margin().has_quorum();
-        let nodes = cluster
-            .kubeadm_nodes()
-            .filter(|node| is_needed && node.local.has_data());
-        let each = nodes.map(async |node| {
-            let path: String = format!("{}/db", node.local.snap());
-            Some((
-                node.name.clone(),
-                machines::database::read(self.look.hosts.get(&node.name)?, &path).await,
-            ))
-        });
-        self.databases = join_all(each).await.into_iter().flatten().collect();
-    }
-
     pub(super) async fn source(&mut self, cluster: &Cluster) -> Result<Source> {
         let Operation::Restore { from, .. } = self.operation else {
             return Ok(Source::Survivor);

@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     access::{Access, Examination, Look},
-    facts::Databases,
+    facts::{Databases, Spare},
     options::{Consent, Extras},
     plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, await_unread, plan},
     render::operation::{self as render, Report},
@@ -46,6 +46,7 @@ pub(super) struct Runner<'a> {
     pub extras: Extras,
     pub clients: Clients,
     pub databases: Databases,
+    pub spares: Vec<Spare>,
     /// What steps have left to the user.
     pub left: Vec<String>,
     /// The nodes and the broken links that the first lines have shown.
@@ -108,6 +109,7 @@ impl<'a> Runner<'a> {
             extras,
             clients: Clients::default(),
             databases: Databases::new(),
+            spares: Vec::new(),
             left: Vec::new(),
             shown: Vec::new(),
         }
@@ -121,6 +123,7 @@ impl<'a> Runner<'a> {
         Cluster {
             clients: self.clients.clone(),
             databases: self.databases.clone(),
+            spares: self.spares.clone(),
             ..Cluster::of(&self.look.facts, &self.look.diagnosis)
         }
     }

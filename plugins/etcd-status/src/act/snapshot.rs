@@ -119,7 +119,7 @@ async fn write(client: &Client, path: &Path, folder: &Path, ui: &Ui) -> Result<S
 
 async fn download(client: &Client, part: &mut Part, ui: &Ui) -> Result<Snapshot> {
     let failed =
-        || Error::failed("cannot receive the snapshot").hint("re-run, or choose another member with --from=MEMBER");
+        || Error::failed("cannot receive the snapshot").next_run("re-run, or choose another member with --from=MEMBER");
     let lost = |fault: Fault| failed().caused_by(fault);
     let mut download = client.snapshot().await.map_err(lost)?;
     let (mut checksum, mut progress) = (Checksum::default(), Progress::new(ui, "received"));

@@ -12,7 +12,13 @@ use upkeep::{
 use upkeep_etcd::Id;
 
 use super::runner::Runner;
-use crate::{access::Examination, decide::Level, facts::Layout, plan::Operation, render::operation as render};
+use crate::{
+    access::Examination,
+    decide::{Level, outage},
+    facts::Layout,
+    plan::Operation,
+    render::operation as render,
+};
 
 impl Runner<'_> {
     /// Returns whether one is missing now.
@@ -106,7 +112,10 @@ impl Runner<'_> {
             .causes_first(&self.look.facts)
             .into_iter()
             // The error of the run has the broken links.
-            .filter(|finding| finding.level > Level::Info && finding.id != "N1");
+            .filter(|finding| finding.level > Level::Info && finding.id != "N1")
+            .filter(|finding| {
+                self.look.facts.kubernetes.is_some() || !self.operation.is_recovery() || !outage::can_wait(finding)
+            });
         findings.for_each(|finding| self.ui.paragraph(&self.ui.styles().finding(finding, 8)));
     }
 

@@ -10,6 +10,7 @@ mod unchecked;
 use upkeep::finding;
 pub mod hosts;
 mod names;
+pub mod outage;
 mod platform;
 
 mod rows;

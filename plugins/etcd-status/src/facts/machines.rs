@@ -202,6 +202,14 @@ impl Local {
         }
     }
 
+    /// The raft index of the last snapshot of its log. Their names are `TERM-INDEX.snap`, in hexadecimal digits.
+    pub(crate) fn last_raft_snapshot(&self) -> Option<u64> {
+        let names = self.folders.get(&self.snap())?.entries.keys();
+        names
+            .filter_map(|name| u64::from_str_radix(name.strip_suffix(".snap")?.split_once('-')?.1, 16).ok())
+            .max()
+    }
+
     /// Further manifests of the same member that the kubelet reads.
     pub fn duplicates(&self) -> impl Iterator<Item = &Manifest> {
         self.manifests

@@ -23,8 +23,8 @@ pub use self::{
     kubernetes::{ETCD_ROLE, Kubernetes, Listed, Node, Pod, flag},
     last_look::LastLook,
     layout::{INSTALLERS, Layout, STATIC_PODS},
-    machines::{Damage, Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
-    restore::{Database, Databases, RESTORE, Restore},
+    machines::{Disk, Folder, Local, MANIFESTS, MAX_NODES, Machine, Manifest, NOT_FORWARDED},
+    restore::{Database, Databases, RESTORE, Restore, Spare},
     sample::{PROXY, Response, Sample, Via},
     usage::{Resource, Usage},
 };

@@ -56,5 +56,17 @@ pub struct Database {
     pub position: Position,
 }
 
+/// A snapshot or a copy of a database that lies on a node.
+#[derive(Debug, Clone)]
+pub struct Spare {
+    pub node: String,
+    /// What the user types before a command for root there.
+    pub login: String,
+    pub path: String,
+    /// In bytes.
+    pub size: u64,
+    pub database: Database,
+}
+
 /// By the names of their nodes, or why one cannot be read.
 pub type Databases = BTreeMap<String, Result<Database, String>>;

@@ -10,7 +10,7 @@ use super::refusal;
 use crate::{
     advisories,
     decide::{Diagnosis, Level, Row, State, Verdict, advice::Owner, host, own_command},
-    facts::{Databases, Facts, Layout, Local, MANIFESTS, Manifest, flag},
+    facts::{Databases, Facts, Layout, Local, MANIFESTS, Manifest, Spare, flag},
 };
 
 /// The largest lag of a member that is in sync, in raft entries. etcd itself accepts a tenth of the whole log.
@@ -39,6 +39,8 @@ pub struct Cluster {
     pub clients: Clients,
     /// Only read for a recovery without a quorum.
     pub databases: Databases,
+    /// Only searched if none of those is sound.
+    pub spares: Vec<Spare>,
     /// Why members do not run, and the next step.
     pub causes: Vec<(String, String)>,
     pub is_disputed: bool,
@@ -135,6 +137,7 @@ impl Cluster {
             is_stacked: facts.is_stacked(),
             clients: Clients::default(),
             databases: Databases::new(),
+            spares: Vec::new(),
             causes: diagnosis
                 .causes_first(facts)
                 .into_iter()
@@ -237,7 +240,7 @@ impl Cluster {
             .iter()
             .fold(error, |error, (why, hint)| error.caused_by(why).hint(hint));
         match self.access.is_empty() {
-            true => error.hint("raise --timeout, or re-run with --ssh --sudo"),
+            true => error.next_run("raise --timeout, or re-run with --ssh --sudo"),
             false => error,
         }
     }
@@ -394,7 +397,7 @@ impl Node {
         };
         Err(
             Error::refused(format!("cannot exchange the data of etcd on node {}: {why}", self.name))
-                .hint(format!("correct that in {MANIFESTS}, then re-run")),
+                .next_run(format!("correct that in {MANIFESTS}, then re-run")),
         )
     }
 }

@@ -2,13 +2,17 @@
 
 use std::{cmp::Reverse, fmt, time::Duration};
 
-use upkeep::{Error, Result, ui::human_duration};
+use upkeep::{
+    Error, Result,
+    health::methods::{is_plain, on_node},
+    ui::human_duration,
+};
 use upkeep_etcd::Member;
 
 use super::{Cluster, Node};
 use crate::{
     decide::own_command,
-    facts::{Damage, Database},
+    facts::{Database, Spare},
 };
 
 /// The data of one voter.
@@ -25,10 +29,7 @@ pub struct Survivor {
 impl fmt::Display for Survivor {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let state: &str = if self.is_running { "running" } else { "stopped" };
-        let age: String = match self.age {
-            Some(age) => format!("data from {} ago", human_duration(age)),
-            None => "data of unknown age".to_owned(),
-        };
+        let age: String = age_text(self.age);
         write!(
             f,
             "{}, with raft index {} and revision {} ({state}, {age})",
@@ -37,9 +38,15 @@ impl fmt::Display for Survivor {
     }
 }
 
+fn age_text(age: Option<Duration>) -> String {
+    match age {
+        Some(age) => format!("data from {} ago", human_duration(age)),
+        None => "data of unknown age".to_owned(),
+    }
+}
+
 fn database<'a>(cluster: &'a Cluster, node: &Node) -> Option<&'a Database> {
-    let found: &Database = cluster.databases.get(&node.name)?.as_ref().ok()?;
-    (node.local.damage() != Some(Damage::Database)).then_some(found)
+    cluster.databases.get(&node.name)?.as_ref().ok()
 }
 
 fn age(cluster: &Cluster, database: &Database) -> Option<Duration> {
@@ -102,7 +109,65 @@ pub fn lines(cluster: &Cluster) -> Vec<String> {
         .databases
         .iter()
         .filter_map(|(node, found)| Some(format!("the data of {node} are not ranked: {}", found.as_ref().err()?)));
-    places.chain(unread).collect()
+    let gaps = cluster.nodes.iter().filter_map(|node| gap(cluster, &node.name));
+    places.chain(gaps).chain(unread).collect()
+}
+
+/// What a restore of its database loses, if that ends before the last snapshot of its raft log. Then etcd does not start.
+pub fn gap(cluster: &Cluster, name: &str) -> Option<String> {
+    let node: &Node = cluster.nodes.iter().find(|node| node.name == name)?;
+    let (stored, logged): (&Database, u64) = (database(cluster, node)?, node.local.last_raft_snapshot()?);
+    (stored.position.index < logged).then(|| {
+        format!(
+            "the database of {name} opens, but is older than its log: it has {}, up to raft index {} of at least {logged}; a restore loses all later writes",
+            age_text(age(cluster, stored)),
+            stored.position.index
+        )
+    })
+}
+
+/// Adds the latest copies on the nodes, and the step that uses the first one. Nothing if there is none.
+pub fn with_spares(cluster: &Cluster, error: &Error) -> Option<Error> {
+    let mut spares: Vec<&Spare> = cluster
+        .spares
+        .iter()
+        .filter(|spare| is_plain(&spare.path) && !spare.path.contains([' ', '*']))
+        .collect();
+    spares.sort_by_key(|spare| Reverse(spare.database.contents.revision));
+    let Spare {
+        node,
+        login,
+        path,
+        size,
+        ..
+    } = spares.first()?;
+    let lines = spares.iter().take(3).map(|spare| {
+        let (revision, age) = (
+            spare.database.contents.revision,
+            age_text(age(cluster, &spare.database)),
+        );
+        format!(
+            "node {} has the copy {}, with revision {revision} ({age})",
+            spare.node, spare.path
+        )
+    });
+    // Only a snapshot ends with a checksum.
+    let step: String = if size % 512 == 32 {
+        let restore: String = own_command(&["recover", "--from=etcd-copy.db"]);
+        format!(
+            "to restore the first one, which loses all later writes: '(umask 077 && {login}cat {path} >etcd-copy.db) && {restore}'"
+        )
+    } else {
+        let snap: String = cluster.nodes.iter().find(|own| own.name == *node)?.local.snap();
+        let line: String =
+            format!("f={snap}/db; mv $f $f.damaged.$(date +%s) && cp -p {path} $f && systemctl restart kubelet");
+        let again: String = own_command(&["recover"]);
+        format!(
+            "with the first one, etcd can replay its log; {}; then run '{again}'",
+            on_node(node, &line)
+        )
+    };
+    Some(lines.fold(error.clone(), Error::caused_by).hint(step))
 }
 
 /// The best survivor, if it has later data than this one.

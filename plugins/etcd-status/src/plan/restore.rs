@@ -83,7 +83,7 @@ impl Restoring {
             Source::Database(_) => {
                 let own: &str = stopped_voter(cluster, from, stored)?;
                 peer_urls.sort_by_key(|url| url != own);
-                if compare(cluster, from, &mut warnings)? == Rank::Latest {
+                if compare(cluster, from, &mut warnings)? == Rank::Latest && copies::gap(cluster, from).is_none() {
                     warnings.push(format!("only the database of {from} is restored: it lacks what only its log has, usually the writes of the last 100 ms"));
                 }
                 0
@@ -297,7 +297,7 @@ impl Planner<'_> {
                 refusal(format!(
                     "SSH has not read the node of {url}, which is part of the restore"
                 ))
-                .hint(format!(
+                .next_run(format!(
                     "if that node is lost, delete {RESTORE} on the others, and re-run with --powered-off"
                 ))
             })

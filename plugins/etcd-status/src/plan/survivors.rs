@@ -53,7 +53,7 @@ impl Cluster {
                 } else {
                     Exit::Refused
                 })
-                .hint("enough members have their data, so do not restore: correct the cause, and re-run");
+                .next_run("enough members have their data, so do not restore: correct the cause, and re-run");
         }
         let mut switched_on = self.unread.iter().filter(|machine| self.switched_on.contains(machine));
         if let Some((node, _)) = switched_on.next() {
@@ -61,7 +61,7 @@ impl Cluster {
                 .access
                 .iter()
                 .fold(error, |error, (why, hint)| error.caused_by(why).hint(hint));
-            return error.hint(format!(
+            return error.next_run(format!(
                 "do not restore: node {node} answers, and its data are unread; make SSH work there, and re-run"
             ));
         }
@@ -84,9 +84,15 @@ impl Cluster {
             return self.by_hand(error, ranked.first().copied());
         }
         if !self.has_list && !ranked.is_empty() {
-            return error.hint("no survivor has returned the member list, which a restore needs: re-run");
+            return error.next_run("no survivor has returned the member list, which a restore needs: re-run");
         }
         let best: Option<copies::Survivor> = copies::ranked(self).into_iter().next();
+        if best.is_none() {
+            if let Some(error) = copies::with_spares(self, &error) {
+                return error.finally();
+            }
+            error = error.caused_by("the usual folders of these nodes have no snapshot and no copy of a database");
+        }
         let from = format!("--from={}", best.as_ref().map_or("FILE", |best| &best.name));
         let unread = silent
             .iter()
@@ -98,10 +104,10 @@ impl Cluster {
             .collect();
         error.finally().hint(format!(
             "{}: '{}'",
-            if flags.is_empty() {
-                "to restore, which can lose the last writes"
-            } else {
-                "only if the others are lost for good, and switched off"
+            match best.and_then(|best| copies::gap(self, &best.name)) {
+                _ if !flags.is_empty() => "only if the others are lost for good, and switched off",
+                Some(_) => "if you have no later snapshot, restore that database",
+                None => "to restore, which can lose the last writes",
             },
             own_command(&words)
         ))

@@ -8,7 +8,7 @@ use upkeep::{
 
 use super::narrow::{fits, room, tables};
 use crate::{
-    decide::{Change, Diagnosis, OtherEndpoint, Row, State, Verdict},
+    decide::{Change, Diagnosis, Finding, OtherEndpoint, Row, State, Verdict, outage},
     facts::Facts,
 };
 
@@ -18,7 +18,12 @@ const OPTIONAL: [&str; 3] = ["REASON", "IN USE", "QUOTA"];
 
 /// Prints the status to stdout.
 pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
-    let styles = ui.out_styles();
+    let (styles, outage) = (ui.out_styles(), outage::of(facts));
+    outage.iter().for_each(|text| ui.warning(&escape(text)));
+    let mut findings: Vec<&Finding> = diagnosis.causes_first(facts);
+    if !wide && (outage.is_some() || diagnosis.verdict == Verdict::Lost) {
+        findings.retain(|finding| !outage::can_wait(finding));
+    }
     ui.data(&first_line(styles, diagnosis));
     if !diagnosis.rows.is_empty() {
         ui.data("");
@@ -46,10 +51,9 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
         };
         ui.data(&other_endpoints(header, &diagnosis.other_endpoints));
     }
-    if !diagnosis.findings.is_empty() {
+    if !findings.is_empty() {
         ui.data("");
-        diagnosis
-            .causes_first(facts)
+        findings
             .into_iter()
             .for_each(|finding| ui.prose(&styles.finding(finding, 8)));
     }

@@ -78,7 +78,7 @@ pub async fn run(options: &Options, ui: &Ui, connection: &Connection, locks: &Lo
     if bench.is_over() {
         let error = bench.refused();
         return Err(error
-            .hint(match options.names.len() {
+            .next_run(match options.names.len() {
                 1 => "re-run with --yes to restore it anyway",
                 _ => "re-run with --yes to restore them anyway, or name only one node in each command",
             })

@@ -100,7 +100,10 @@ fn a_closed_port_of_typha_explains_an_agent_on_another_node() {
     assert_only(&closed(Case::firewalld("4789/udp")), Some("--add-port=5474/tcp"));
     assert_only(&closed(Case::firewalld("5474/tcp")), None);
     let mut case = Case::new(HostFacts::default());
-    case.local.tables = vec![table("filter", "-A INPUT -p tcp -m tcp --dport 5474 -j DROP")];
+    case.local.tables = vec![table(
+        "filter",
+        ":INPUT ACCEPT\n-A INPUT -p tcp -m tcp --dport 5474 -j DROP",
+    )];
     assert_only(&closed(case), Some("a filter rule blocks TCP port 5474 (Typha)"));
 }
 

@@ -95,7 +95,7 @@ impl Case<'_> {
                 self.scene.name
             )),
             Some(node) if node.ready == Ready::Unknown && self.options.operation == Operation::Reset => {
-                error.hint("if its machine is definitely powered off, re-run with --powered-off")
+                error.next_run("if its machine is definitely powered off, re-run with --powered-off")
             }
             Some(_) => error,
         }

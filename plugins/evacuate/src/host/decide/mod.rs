@@ -151,7 +151,7 @@ impl Case<'_> {
                 "node/{} was uncordoned or changed by others since the preview",
                 before.name
             ))
-            .hint("re-run to see the new steps"));
+            .next_run("re-run to see the new steps"));
         }
         Ok(())
     }

@@ -215,7 +215,7 @@ pub fn take_internal_ip(agent: &Agent) -> String {
     if !agent.has_operator() {
         return commands::set_env(agent, "IP_AUTODETECTION_METHOD=kubernetes-internal-ip");
     }
-    let patch = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"kubernetes":"NodeInternalIP"}}}}"#;
+    let patch = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"interface":null,"cidrs":null,"kubernetes":"NodeInternalIP"}}}}"#;
     command("kubectl patch installation default --type=merge -p", [patch])
 }
 

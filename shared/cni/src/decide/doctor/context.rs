@@ -7,6 +7,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
+use upkeep::health::methods::on_nodes;
 use upkeep::ui::list;
 
 use super::{
@@ -228,6 +229,7 @@ pub fn report<'n>(
         let Problem { level, text, hint } = problem;
         let (word, hint) = match nodes.as_slice() {
             [node] => ("node", commands::for_node(&hint, node)),
+            [first, ..] if is_the_same_on_each(&hint, first) => ("nodes", on_nodes(&hint, "NODE", &nodes)),
             [first, ..] if commands::for_node(&hint, first) != hint => (
                 "nodes",
                 format!(
@@ -259,6 +261,12 @@ pub fn version(text: &str) -> Option<[u64; 3]> {
         parts.next()??,
         parts.next().flatten().unwrap_or_default(),
     ])
+}
+
+/// Whether a hint names its node only as the place of its command.
+fn is_the_same_on_each(hint: &str, node: &str) -> bool {
+    let placed: String = on_nodes(hint, "NODE", &[node.to_owned()]);
+    placed == commands::for_node(hint, node)
 }
 
 #[cfg(test)]

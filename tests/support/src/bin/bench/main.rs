@@ -22,6 +22,7 @@ mod floor;
 mod hosts;
 mod probe;
 mod reboot;
+mod recover;
 mod residue;
 mod round;
 mod stuck;
@@ -41,8 +42,8 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 9] = [
-    "rules", "probe", "reboot", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
+const SEPARATE: [&str; 10] = [
+    "rules", "probe", "reboot", "recover", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
 ];
 
 fn main() {
@@ -94,6 +95,13 @@ fn main() {
     }
     if wanted("reboot") {
         reboot::reboot(&evacuate);
+        println!();
+    }
+    if wanted("recover") {
+        recover::recover(
+            (&etcd_status, before(&etcd_status).as_deref()),
+            (&evacuate, before(&evacuate).as_deref()),
+        );
         println!();
     }
     if wanted("stuck") {
