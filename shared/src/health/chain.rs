@@ -6,7 +6,7 @@ use super::{
     Depth, Link, Reading, View,
     causes::{cgroups, disk::failed_disk, resolver::lost_resolver},
     logs,
-    objects::{condition, has_stale_lease, node_object, pending_since},
+    objects::{condition, has_stale_lease, lease_path, node_object, pending_since},
     parts::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, Part},
     system::Failure,
 };
@@ -113,11 +113,11 @@ pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom>
         Link::Kubelet => unit(own, KUBELET).or_else(|| health(own, link, KUBELET)),
         Link::Etcd => pod(ETCD).or_else(|| unit(own, own.etcd_unit()?)),
         Link::ApiServer => pod(API_SERVER),
-        Link::Access => access(own, link, KUBELET),
+        Link::Access => access(own, view, link, KUBELET),
         Link::Controllers => CONTROLLERS
             .into_iter()
             .filter(|part| own.static_pods().contains(part))
-            .find_map(|part| pod(part).or_else(|| access(own, link, part))),
+            .find_map(|part| pod(part).or_else(|| access(own, view, link, part))),
         Link::Node => node(own, view),
         Link::Host => {
             let is_unfit: bool = failed_disk(own).is_some() || lost_resolver(own).is_some();
@@ -183,7 +183,7 @@ fn static_pod(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
     }
 }
 
-fn access(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+fn access(own: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom> {
     let symptom = |state: State, predicate: &str| Symptom::new(link, part, state, predicate);
     let kubeconfig: String = own.kubeconfig(part)?;
     if own.file(&kubeconfig)?.is_empty() {
@@ -198,6 +198,16 @@ fn access(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
         if let Some(Err(failure @ Failure::NoAnswer(_))) = own.request(&url) {
             return Some(symptom(State::CutOff, "does not reach the API server").at(&url, &failure));
         }
+    }
+    // Each start of kubectl is expensive, and a Lease that is read anyway also shows the login.
+    let needs_lease: bool = part == KUBELET || view.depth == Depth::Proofs;
+    if needs_lease
+        && own
+            .outcome("api", &format!("{} {kubeconfig}", lease_path(own, part)?))?
+            .code
+            == 0
+    {
+        return None;
     }
     let login = own
         .outcome("api", &format!("/api {kubeconfig}"))

@@ -15,6 +15,7 @@ mod logs;
 pub mod methods;
 mod notes;
 mod objects;
+mod parsed;
 mod parts;
 mod proofs;
 mod reading;

@@ -5,12 +5,11 @@ use serde_json::Value;
 
 use super::{
     Reading, View,
-    parts::{KUBECONFIG, KUBELET},
+    parts::{KUBECONFIG, KUBELET, Part},
 };
 
 /// In seconds. A kubelet renews its Lease every 10.
 const HEARTBEAT: i64 = 25;
-pub(super) const NODE_LEASES: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
 
 /// The argument of a question for the API server. Nothing if that does not answer.
 fn request(own: &Reading, path: &str) -> Option<String> {
@@ -40,9 +39,20 @@ pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
         .find(|condition| condition["type"] == kind)
 }
 
+/// That of the kubelet, or that of the leader among the controllers with this name.
+pub(super) fn lease_path(own: &Reading, part: Part) -> Option<String> {
+    let (namespace, name): (&str, String) = match part {
+        KUBELET => ("kube-node-lease", own.registered_name()?),
+        _ => ("kube-system", part.name().to_owned()),
+    };
+    Some(format!(
+        "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"
+    ))
+}
+
 /// A node stays Ready for a while after its kubelet has stopped reporting. Its Lease shows that earlier.
 pub(super) fn has_stale_lease(own: &Reading) -> Option<bool> {
-    let lease: Value = object(own, &format!("{NODE_LEASES}/{}", own.registered_name()?))?;
+    let lease: Value = object(own, &lease_path(own, KUBELET)?)?;
     let renewed: Timestamp = lease["spec"]["renewTime"].as_str()?.parse().ok()?;
     let allowed: i64 = HEARTBEAT.max(lease["spec"]["leaseDurationSeconds"].as_i64()? / 2);
     Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))

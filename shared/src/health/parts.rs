@@ -1,6 +1,6 @@
 //! The programs of a node, and the files that configure them.
 
-use std::fmt;
+use std::{fmt, sync::Arc};
 
 use serde_json::Value;
 
@@ -158,10 +158,12 @@ impl Reading {
     }
 
     pub(super) fn settings_in(&self, files: &[String]) -> Vec<Setting> {
-        files
-            .iter()
-            .flat_map(|file| parse(file, self.file(file).unwrap_or_default()))
-            .collect()
+        files.iter().flat_map(|file| self.settings_of(file).to_vec()).collect()
+    }
+
+    fn settings_of(&self, file: &str) -> Arc<Vec<Setting>> {
+        let content: &str = self.file(file).unwrap_or_default();
+        self.settings.get(file, content, || parse(file, content))
     }
 
     /// Its manifest; or its unit, drop-ins and files of variables.
@@ -184,7 +186,13 @@ impl Reading {
 
     /// A setting in those files.
     pub(super) fn setting(&self, part: Part, key: &str) -> Option<Setting> {
-        last(self.settings_in(&self.start_files(part)), key)
+        let files: Vec<Arc<Vec<Setting>>> = self
+            .start_files(part)
+            .iter()
+            .map(|file| self.settings_of(file))
+            .collect();
+        let mut all = files.iter().flat_map(|settings| settings.iter());
+        all.rfind(|setting| setting.key == key).cloned()
     }
 
     /// The path on the node that a flag names.
@@ -239,7 +247,9 @@ impl Reading {
 
     /// Null if it is invalid.
     pub(super) fn document(&self, file: &str) -> Value {
-        serde_yaml::from_str(self.file(file).unwrap_or_default()).unwrap_or_default()
+        let content: &str = self.file(file).unwrap_or_default();
+        let parse = || serde_yaml::from_str(content).unwrap_or_default();
+        Value::clone(&self.documents.get(file, content, parse))
     }
 
     /// Where a path of a program is on the node. Nothing if no volume of its pod has it.

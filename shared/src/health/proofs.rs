@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::{
     Depth, Fault, Link, Outlook, Reading, View,
     decide::has_new_process,
-    objects::{NODE_LEASES, condition},
+    objects::{condition, lease_path},
     parts::{API_SERVER, CONTROLLERS, KUBECONFIG, KUBELET, Part},
     steps::log_hint,
     system::url,
@@ -136,8 +136,14 @@ fn endpoint(own: &Reading, view: &View) -> Option<Fault> {
 }
 
 /// A renewal from before the start of the process can be that of the one that has ended.
-fn renewal(own: &Reading, part: Part, request: &str) -> Result<(), String> {
-    let lease: Value = get(own, "api", request)?;
+fn renewal(own: &Reading, part: Part) -> Result<(), String> {
+    let (path, kubeconfig) = lease_path(own, part)
+        .zip(
+            own.kubeconfig(part)
+                .or((part == KUBELET).then(|| KUBECONFIG.to_owned())),
+        )
+        .ok_or("its kubeconfig is unknown")?;
+    let lease: Value = get(own, "api", &format!("{path} {kubeconfig}"))?;
     let renewed: Option<Timestamp> = lease["spec"]["renewTime"].as_str().and_then(|time| time.parse().ok());
     match renewed.zip(own.process(part)) {
         Some((renewed, process)) if own.now() - renewed.as_second() < process.age.min(FRESH) => Ok(()),
@@ -151,8 +157,7 @@ fn leaders(own: &Reading, _: &View) -> Option<Fault> {
             .is_none_or(|setting| setting.value != "false")
     };
     let each = CONTROLLERS.into_iter().filter(elects).filter_map(|part| {
-        let lease: String = format!("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/{part}");
-        let why: String = renewal(own, part, &format!("{lease} {}", own.kubeconfig(part)?)).err()?;
+        let why: String = renewal(own, part).err()?;
         let text: String = format!("{part} does not work");
         Some(failure(own, Link::Controllers, part, &text, &why))
     });
@@ -164,8 +169,7 @@ fn node_name(own: &Reading) -> String {
 }
 
 fn heartbeat(own: &Reading, _: &View) -> Option<Fault> {
-    let request: String = format!("{NODE_LEASES}/{} {KUBECONFIG}", node_name(own));
-    let why: String = renewal(own, KUBELET, &request).err()?;
+    let why: String = renewal(own, KUBELET).err()?;
     Some(failure(own, Link::Node, KUBELET, "kubelet does not work", &why))
 }
 

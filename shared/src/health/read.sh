@@ -60,7 +60,10 @@ ask_path() {
 
 ask_file() {
 	ask_path "$1" || return
-	[ ! -f "$1" ] || { text=$(head -c 65536 -- "$1") && printf '%s\n' "$text" | hide; }
+	[ -f "$1" ] || return 0
+	# The size in the answer of stat saves a program.
+	size=${said#* }
+	if [ "${size%% *}" -le 65536 ]; then hide <"$1"; else text=$(head -c 65536 -- "$1") && printf '%s\n' "$text" | hide; fi
 }
 
 ask_link() { readlink -- "$1" || :; }

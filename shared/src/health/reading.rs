@@ -7,6 +7,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
+use super::{parsed::Parsed, settings::Setting};
 use crate::ssh::{Host, sections};
 
 /// A function of `read.sh`, and its argument.
@@ -36,6 +37,10 @@ pub struct Reading {
     /// The functions whose failure a decision has met.
     #[serde(skip)]
     missed: RefCell<BTreeSet<&'static str>>,
+    #[serde(skip)]
+    pub(super) settings: Parsed<Vec<Setting>>,
+    #[serde(skip)]
+    pub(super) documents: Parsed<serde_json::Value>,
 }
 
 /// What a path leads to.

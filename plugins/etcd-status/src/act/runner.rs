@@ -232,10 +232,14 @@ impl<'a> Runner<'a> {
     }
 
     async fn next_step(&mut self, goal: &Goal) -> Result<Option<Step>> {
-        self.look = self
-            .access
-            .look_with(examination(self.operation, self.history.elapsed))
-            .await;
+        let examination: Examination<'_> = match self.history.steps.last() {
+            // It has changed no node, and was the last step.
+            Some(step) if step.action == Action::TestWrite && self.plan.steps.is_empty() => {
+                Examination::Kept(&self.look.facts)
+            }
+            _ => examination(self.operation, self.history.elapsed),
+        };
+        self.look = self.access.look_with(examination).await;
         self.note_working();
         let planned: Result<Plan> = plan(goal, &self.cluster(), &self.history);
         // The steps of a node that is unread now are missing, not done.
