@@ -42,6 +42,7 @@ const CNI_PURGE: &[&[&str]] = &[
     &["survey"],
     &["diagnosis"],
     &["probe", "compare", "full_pool"],
+    &["follow"],
     &["render"],
     &["purge", "doctor"],
     &["fix"],

@@ -2,6 +2,8 @@
 
 #[path = "ssh/faults.rs"]
 mod faults;
+#[path = "ssh/polls.rs"]
+mod polls;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;

@@ -1,5 +1,6 @@
 //! Readings that nodes of the drills have given, and variants of them.
 
+mod follow;
 mod other_clusters;
 #[cfg(target_os = "linux")]
 mod scripts;
