@@ -150,6 +150,10 @@ pub(super) fn error(line: &str) -> Option<String> {
             .collect();
         return (parts.len() > 1 || entry["level"] == "fatal").then(|| parts.join(": "));
     }
+    // The API server logs this about an option that is not set.
+    if line.ends_with("The manifest file is empty, ignoring.") {
+        return None;
+    }
     let is_usage: bool = line.starts_with([' ', '\t']) || line.starts_with("Flag --") || line.contains("=true|false");
     let text: &str = match line.split_once("] ").filter(|(prefix, _)| prefix.contains(".go:")) {
         Some((prefix, text)) => prefix.starts_with(['E', 'F']).then_some(text)?,

@@ -1,6 +1,10 @@
 //! What is no fault, but belongs on the screen: the parts of a node that are unread, and a missing serving certificate.
 
-use super::{Reading, causes::rivals::rivals, steps::on_node};
+use super::{
+    Reading,
+    causes::rivals::{removal, rivals},
+    steps::on_node,
+};
 use crate::ui::{command, list};
 
 /// Functions of `read.sh`, and what they read with which tool.
@@ -35,7 +39,7 @@ pub(super) fn unread_parts(own: &Reading) -> Option<String> {
 pub(super) fn second_manifests(own: &Reading) -> impl Iterator<Item = String> {
     let all = own.static_pods().into_iter().flat_map(|part| rivals(own, part));
     all.map(|(file, _)| {
-        let step: String = on_node(&own.node, &command("mv --backup=numbered", [file.as_str(), "/root"]));
+        let step: String = on_node(&own.node, &removal(&file));
         format!("the kubelet also reads {file}, and can run it instead of the usual manifest; {step}")
     })
 }

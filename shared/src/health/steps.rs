@@ -83,7 +83,7 @@ pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
         }
         Part::Pod(_) => {
             let line: String = format!(
-                "{line} && {{ pkill -x {}; systemctl restart kubelet; }}",
+                "{line} && {{ pkill -x {} || :; systemctl restart kubelet; }}",
                 case.part.program()
             );
             return on_node(&case.own.node, &line);

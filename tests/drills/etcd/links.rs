@@ -175,7 +175,7 @@ pub fn stray_manifests(site: &Site) {
     ] {
         site.sh(
             "cp1",
-            &format!("cd {MANIFESTS}; sed '{edit}' {name}.yaml >{name}.yaml{suffix}; systemctl stop kubelet; pkill -KILL -x {name}; systemctl start kubelet"),
+            &format!("cd {MANIFESTS}; sed '{edit}' {name}.yaml >{name}.yaml{suffix}; systemctl stop kubelet; pkill -KILL -x {name} || :; systemctl start kubelet"),
         );
         let ran: Ran = explains(site, &format!("{MANIFESTS}/{name}.yaml{suffix}"));
         if name == "kube-apiserver" {

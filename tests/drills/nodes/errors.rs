@@ -82,7 +82,10 @@ pub fn lost_name_and_image(site: &Site) {
         &format!("{BY_ADDRESS}; systemctl restart kubelet"),
     );
 
-    site.sh("w1", "crictl rmi $(crictl images -q --filter reference=pause) || ctr -n k8s.io images rm $(ctr -n k8s.io images ls | grep $(ctr -n k8s.io images ls | awk '/pause/ { print $3; exit }') | cut -d ' ' -f 1)");
+    site.sh(
+        "w1",
+        "ctr -n k8s.io images rm $(ctr -n k8s.io images ls -q | grep pause)",
+    );
     follow(site, &explains(site, "the node lacks the image"));
 }
 

@@ -10,7 +10,7 @@ use crate::{
         leads::{Difference, compare},
         parts::{MANIFESTS, Part},
         settings::Setting,
-        steps::then_restart,
+        steps::{is_plain, then_restart},
     },
     ui::quoted,
 };
@@ -46,6 +46,16 @@ pub fn rivals(own: &Reading, part: Part) -> Vec<(String, Vec<Difference>)> {
     each.collect()
 }
 
+/// Moves a file to where the kubelet reads none. A hint has it between single quotes, and editors add `~` or a space.
+pub fn removal(file: &str) -> String {
+    let word: String = match quoted(file) {
+        same if same == file => same,
+        _ if is_plain(&file.replace(['~', '#', '(', ')'], "")) => format!("\"{file}\""),
+        safe => safe,
+    };
+    format!("mv --backup=numbered {word} /root")
+}
+
 pub fn second_manifest(case: &Case<'_>) -> Option<Cause> {
     if !case.part.is_pod() {
         return None;
@@ -72,8 +82,8 @@ pub fn second_manifest(case: &Case<'_>) -> Option<Cause> {
         None if runs_manifest => return None,
         None => format!("the kubelet also reads {file}, which defines the same pod with other settings"),
     };
-    let files: Vec<String> = all.iter().map(|(file, _)| quoted(file)).collect();
-    let hint: String = then_restart(case, &format!("mv --backup=numbered {} /root", files.join(" ")));
+    let lines: Vec<String> = all.iter().map(|(file, _)| removal(file)).collect();
+    let hint: String = then_restart(case, &lines.join(" && "));
     let evidence: String = of_rival.or(differences.first())?.text();
     Some(Cause::new("second-manifest", text, hint).showing(&evidence).about(file))
 }

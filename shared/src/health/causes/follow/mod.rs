@@ -57,7 +57,7 @@ pub fn follow(own: &Reading, others: &[Reading], error: &str, speaker: Speaker) 
     let mut things = named(error).into_iter().filter(is_visible);
     let Cause {
         text, evidence, hint, ..
-    } = things.find_map(|thing| examine(&case, &thing))?;
+    } = store::damaged(&case).or_else(|| things.find_map(|thing| examine(&case, &thing)))?;
     Some(Followed { text, evidence, hint })
 }
 

@@ -47,26 +47,38 @@ fn folder(case: &Case<'_>) -> String {
         .map_or_else(|| format!("/var/lib/{}", case.part.name()), str::to_owned)
 }
 
-/// A panic names no file, so this opens each database of a runtime that fails.
+/// A panic names no file, so this opens each database of the runtime. containerd also starts with a damaged one, and then
+/// lacks its images.
 pub fn damaged(case: &Case<'_>) -> Option<Cause> {
-    let (own, unit): (&Reading, &str) = (case.own, case.part.name());
-    if case.symptom.link != Link::Runtime || ![State::Down, State::Silent].contains(&case.symptom.state) {
-        return None;
+    let (link, state) = (case.symptom.link, &case.symptom.state);
+    let is_in_use: bool = (link, state) != (Link::Runtime, &State::Down);
+    let starts_no_pod: bool = link == Link::PodNetwork || (case.part.is_pod() && case.is_down());
+    match (link, state) {
+        (Link::Runtime, State::Down | State::Silent) => damaged_database(case, is_in_use),
+        _ if starts_no_pod => damaged_database(&case.about(*case.own.runtimes().last()?), is_in_use),
+        _ => None,
     }
+}
+
+fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
+    let (own, unit): (&Reading, &str) = (case.own, case.part.name());
     let root: String = Some(folder(case)).filter(|root| quoted(root) == *root)?;
     let path = |database: &Database| format!("{root}/{}", database.file);
     let mut databases = DATABASES
         .iter()
         .filter(|database| database.unit == unit && own.has(&path(database)));
-    let is_in_use: bool = case.symptom.state == State::Silent;
     let opened = databases
         .clone()
         .find_map(|database| Some((database, bolt::defect(own, &path(database), is_in_use)?)));
     let (database, defect): (&Database, &str) = opened.or_else(|| {
+        // A runtime that runs also logs what tenants send.
+        if is_in_use {
+            return None;
+        }
         if case.last_errors().iter().any(|error| error.contains(CONTRADICTION)) {
             return Some((databases.next_back()?, "contradicts itself"));
         }
-        let since: i64 = logs::last_start(own, case.part).filter(|_| !is_in_use)?;
+        let since: i64 = logs::last_start(own, case.part)?;
         let trace: &str = own
             .ask("trace", &format!("{unit} {since}"))
             .filter(|trace| trace.contains("bbolt"))?;
@@ -96,11 +108,11 @@ pub fn damaged(case: &Case<'_>) -> Option<Cause> {
 /// folder can be a mount point.
 fn start_empty(own: &Reading, root: &str) -> Option<String> {
     let start: &str = match own.ask("running", "containerd-shim")? {
-        "" => "systemctl reset-failed containerd; systemctl start containerd kubelet",
+        "" => "systemctl reset-failed containerd && systemctl start containerd kubelet",
         _ => "systemctl reboot",
     };
     let line: String = format!(
-        "systemctl stop kubelet containerd; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d && {{ {start}; }}"
+        "systemctl stop kubelet containerd; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d && {start}"
     );
     Some(on_node(&own.node, &line))
 }
