@@ -30,7 +30,7 @@ pub fn old_or_damaged(site: &Site) {
     );
     site.sh(
         "cp1",
-        &format!("until etcdctl --command-timeout=2s put later 0; do sleep 1; done; for n in $(seq 50); do etcdctl put later $n; done; {STOP}; cp /opt/drill/db db"),
+        &format!("for n in $(seq 50); do etcdctl put later $n; done; {STOP}; cp /opt/drill/db db"),
     );
     let line: String = refusal(site)
         .says("is older than its log: it has data from ")
