@@ -35,7 +35,8 @@ const FINALIZE: &[&[&str]] = &[
 ];
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
 const CNI_PURGE: &[&[&str]] = &[
-    &["checks", "remedy", "topic", "traffic"],
+    &["checks", "topic", "traffic"],
+    &["remedy"],
     &["cli"],
     &["access", "act"],
     &["change"],

@@ -80,7 +80,8 @@ mod tests {
             .iter()
             .flat_map(|folder| fs::read_dir(folder).unwrap())
             .map(|file| file.unwrap().path());
-        let files = files.filter(|file| file.is_file());
+        let follow = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/follow.rs");
+        let files = files.filter(|file| file.is_file()).chain([follow]);
         let mut used = BTreeSet::from(PROBED.map(str::to_owned));
         for file in files {
             let text = fs::read_to_string(file).unwrap();

@@ -79,6 +79,10 @@ fn alternatives(text: &str) -> Vec<String> {
 }
 
 fn statements(text: &str) -> (Vec<Test>, Action) {
+    // A named map can lead anywhere.
+    if text.contains(" vmap ") {
+        return (Vec::new(), Action::Unknown);
+    }
     let found = WORD.iter().flat_map(|pattern| pattern.find_iter(text));
     let mut words = found.map(|word| word.as_str()).peekable();
     let mut tests: Vec<Test> = Vec::new();
@@ -89,7 +93,7 @@ fn statements(text: &str) -> (Vec<Test>, Action) {
             "return" => Action::Return,
             "jump" => Action::Jump(words.next().unwrap_or_default().to_owned()),
             "goto" => Action::Goto(words.next().unwrap_or_default().to_owned()),
-            "vmap" | "queue" | "tproxy" | "xt" => Action::Unknown,
+            "queue" | "tproxy" | "xt" => Action::Unknown,
             "counter" | "log" | "meta" => continue,
             "packets" | "bytes" | "prefix" | "comment" => {
                 words.next();

@@ -108,12 +108,13 @@ impl Packet<'_> {
         let has = |port: u16| value.starts_with(char::is_numeric).then(|| has_port(value, port));
         let is_interface = |applies: bool| match value.strip_suffix(['+', '*']) {
             _ if !applies => Some(false),
-            _ if value.starts_with('@') => None,
             _ if value == "lo" => Some(self.interface == Some("lo")),
             Some(start) => Some(self.interface?.starts_with(start)),
             None => Some(self.interface? == value),
         };
         match field {
+            // A named set, or a concatenation.
+            _ if value.starts_with('@') || value.contains(" . ") => None,
             Field::Protocol => Some([protocol, "all", if protocol == "tcp" { "6" } else { "17" }].contains(&value)),
             Field::Source => has_address(source.0),
             Field::Destination => has_address(destination.0),

@@ -104,6 +104,7 @@ fn nftables_has_the_same_rules() {
         ("meta l4proto { tcp, udp } th dport 179 accept", ""),
         ("ip saddr @nodes accept", ""),
         ("iifname vmap @zones", ""),
+        ("ip saddr . tcp dport { 10.0.0.2 . 179 } accept", ""),
     ] {
         let mut firewall = Firewall::default();
         firewall.add_nftables(&format!(
