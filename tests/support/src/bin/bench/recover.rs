@@ -19,14 +19,14 @@ const SCRIPT: &str = r#"on 13 'cd /etc/kubernetes/pki; rm apiserver.crt apiserve
     version=--kubernetes-version=$(kubeadm version -o short)
     kubeadm init phase certs apiserver --control-plane-endpoint=10.77.0.1:6443 --service-cidr=10.96.0.0/16 $version
     for name in etcd-peer etcd-server; do kubeadm init phase certs $name $version; done
-    until curl -fsm 3 http://127.0.0.1:2381/readyz; do sleep 0.5; done
+    until curl -fsm 3 --noproxy 127.0.0.1 http://127.0.0.1:2381/readyz; do sleep 0.5; done
     systemctl stop kubelet; pkill -KILL -x kube-apiserver || :; systemctl start kubelet'
 until is_ready; do sleep 0.5; done
 "$KUBECTL" label --overwrite namespace default written=$$"#;
 
 /// `$1` is the plugin, and the other arguments are its flags.
 const COUNT: &str = r#"plugin=$1; shift; log=$HOME/programs
-strace -f -qq -z -e trace=execve -e signal=none -o $log $(pgrep -f 'sshd.*listener' | sed 's/^/-p /') & sleep 1
+strace -f -qq -z -e trace=execve -e signal=none -o $log $(pgrep -f '^sshd.*listener' | sed 's/^/-p /') & sleep 1
 "$plugin" cp1 --repair --dry-run=client "$@" >&2; kill $!; wait; grep -c 'execve(' $log"#;
 
 /// Each pair has the plugin of this version, and that of another one.
