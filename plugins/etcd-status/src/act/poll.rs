@@ -22,16 +22,29 @@ const GROWTH: Duration = Duration::from_millis(250);
 const LONGEST: Duration = Duration::from_millis(1_500);
 
 impl Runner<'_> {
+    /// Directly after a repair, a whole look would only show that the node starts. So the planned wait comes first.
+    pub(super) async fn await_effect(&mut self, wait: &mut Wait<'_>, goal: &Goal) -> Result<()> {
+        let is_polled = |step: &&Step| matches!(step.action, Action::Wait { links: Some(_), .. });
+        match self.plan.steps.first().filter(is_polled).cloned() {
+            Some(step) if matches!(self.operation, Operation::Recover) => self.poll(wait, goal, &step, None).await,
+            _ => Ok(()),
+        }
+    }
+
     /// Returns when the condition of a waiting step holds, or a whole look is due.
     pub(super) async fn await_step(&mut self, wait: &mut Wait<'_>, goal: &Goal, step: &Step) -> Result<()> {
-        let Action::Wait { until, .. } = step.action else {
-            return Ok(());
-        };
-        let (what, began) = (format!("until {} {until}", step.member), Instant::now());
         let fault: Option<Fault> = self
             .local(&step.member)
             .and_then(|local| local.control_plane.fault().cloned())
             .filter(|_| matches!(step.action, Action::Wait { links: Some(_), .. }));
+        self.poll(wait, goal, step, fault).await
+    }
+
+    async fn poll(&mut self, wait: &mut Wait<'_>, goal: &Goal, step: &Step, fault: Option<Fault>) -> Result<()> {
+        let Action::Wait { until, .. } = step.action else {
+            return Ok(());
+        };
+        let (what, began) = (format!("until {} {until}", step.member), Instant::now());
         let mut reason: String = fault.as_ref().map(Fault::reason).unwrap_or_default();
         let (mut watch, mut pause): (Option<Watch>, Duration) = (self.watch(step), Duration::ZERO);
         while began.elapsed() < INTERVAL {

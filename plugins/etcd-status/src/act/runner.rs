@@ -28,6 +28,8 @@ use crate::{
 };
 
 const LONG_WAIT: Duration = Duration::from_secs(60);
+/// The first step can use the diagnoses of the preview if the question and the lock have taken less.
+const FRESH: Duration = Duration::from_secs(10);
 
 pub(super) struct Runner<'a> {
     pub access: &'a Access,
@@ -129,6 +131,7 @@ impl<'a> Runner<'a> {
     }
 
     async fn run(&mut self) -> Result<()> {
+        let looked = Instant::now();
         self.run.listen().await;
         if matches!(self.operation, Operation::Remove(_) | Operation::Replace(..))
             && self.consent.is_some()
@@ -185,7 +188,7 @@ impl<'a> Runner<'a> {
             {
                 Store::Etcd(link).add(permit, note).await?;
             }
-            self.drive(permit, &goal).await?;
+            self.drive(permit, &goal, looked).await?;
         }
         if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.look.voter(None)) {
             Store::Etcd(link).delete(permit, note).await;
@@ -193,12 +196,13 @@ impl<'a> Runner<'a> {
         self.verify().await
     }
 
-    async fn drive(&mut self, permit: Permit<'_>, goal: &Goal) -> Result<()> {
+    async fn drive(&mut self, permit: Permit<'_>, goal: &Goal, looked: Instant) -> Result<()> {
+        let mut is_diagnosed: bool = matches!(self.operation, Operation::Recover) && looked.elapsed() < FRESH;
         let (mut began, mut wait) = (Instant::now(), permit.waiting());
         let mut announced: Option<Step> = None;
         loop {
             self.history.elapsed = began.elapsed();
-            let step: Step = match self.next_step(goal).await {
+            let step: Step = match self.next_step(goal, std::mem::take(&mut is_diagnosed)).await {
                 Ok(Some(step)) => step,
                 Ok(None) => return Ok(()),
                 Err(error) if error.exit() == Exit::Incomplete && self.cluster().needs_user() => return Err(error),
@@ -227,12 +231,16 @@ impl<'a> Runner<'a> {
                 if !matches!(step.action, Action::TestWrite | Action::OnNode(Task::Finish)) {
                     began = Instant::now();
                 }
+                // The next look explains a wait that has ended in vain.
+                let _ = self.await_effect(&mut wait, goal).await;
             }
         }
     }
 
-    async fn next_step(&mut self, goal: &Goal) -> Result<Option<Step>> {
+    /// It always reads etcd and the files of the nodes again.
+    async fn next_step(&mut self, goal: &Goal, is_diagnosed: bool) -> Result<Option<Step>> {
         let examination: Examination<'_> = match self.history.steps.last() {
+            None if is_diagnosed => Examination::Kept(&self.look.facts),
             // It has changed no node, and was the last step.
             Some(step) if step.action == Action::TestWrite && self.plan.steps.is_empty() => {
                 Examination::Kept(&self.look.facts)
