@@ -68,7 +68,7 @@ test-ignored: cargo
 	@RUST_TEST_THREADS=1 tests/run.sh --tests -- --ignored $(TEST)
 
 # Chosen ones, without those that have passed: make drill CLUSTER=old DRILL="reboot reset" CONTINUE=1
-drill: cargo ## Play the incidents on clusters created by kubeadm (as root)
+drill: cargo ## Play the incidents on clusters of kubeadm and k3s (as root)
 	@$(program) drill $(addprefix --bin ,$(PROGRAMS))
 	@"$${CARGO_TARGET_DIR:-target}/debug/drill" "$(CLUSTER)" "$(DRILL)" "$(CONTINUE)"
 

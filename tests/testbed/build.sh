@@ -16,6 +16,7 @@
 #   evacuate, finalize           what the tests of one plugin start
 #   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
 #   new, old                     the hosts of the kubeadm clusters; old needs micromamba or conda
+#   k3s                          the hosts of the k3s cluster
 #   cilium, velero, packages     what only a few drills need; packages also needs new
 #   previous                     version 0.4.0 of the plugins, from the history of this repository
 #   lint                         installs shellcheck
@@ -41,6 +42,12 @@ containerd=github.com/containerd/containerd/v2/cmd
 calico=github.com/projectcalico/calico
 cilium=github.com/cilium/cilium
 cilium_flags="-s -w -X $cilium/pkg/version.ciliumVersion=1.20.5"
+k3s=github.com/k3s-io/k3s
+k3s_version=v1.35.1+k3s1
+k3s_flags="-s -w -X $k3s/pkg/version.Version=$k3s_version -X k8s.io/component-base/version.gitVersion=$k3s_version"
+k3s_flags+=" -X k8s.io/client-go/pkg/version.gitVersion=$k3s_version"
+# Without the launcher of a release, its manifests and charts, and the adapter for Docker.
+k3s_tags=cgo,ctrd,netcgo,osusergo,providerless,urfave_cli_no_docs,sqlite_omit_load_extension,no_stage,no_cri_dockerd
 
 # program | module folder | package | linker flags | text in the version output of a suitable installed program | build tags
 # The build tag `cgo` enables cgo. With `incomplete`, go adds to the module files what they lack.
@@ -91,6 +98,8 @@ programs=(
 	"cilium-dbg|cilium|$cilium/cilium-dbg|$cilium_flags|no version"
 	"cilium-cni|cilium|$cilium/plugins/cilium-cni|$cilium_flags|no version"
 	"cilium-operator-generic|cilium|$cilium/operator|$cilium_flags|no version|ipam_provider_operator"
+	"k3s-server|k3s|$k3s/cmd/server|$k3s_flags|no version|$k3s_tags"
+	"k3s-shim|k3s|$containerd/containerd-shim-runc-v2|-s -w|no version|$k3s_tags"
 	"etcd-3.7.0|etcd-3.7.0|go.etcd.io/etcd/server/v3|-s -w|etcd Version: 3.7.0"
 )
 
@@ -123,7 +132,7 @@ version_of() { # name, path
 	kubectl) "$2" version --client ;;
 	kubeadm) "$2" version --output short ;;
 	krew) "$2" version | tr -s ' ' ;;
-	validate-krew-manifest | containerd* | ctr | runc | cni-* | calico-* | cilium-*) ;;
+	validate-krew-manifest | containerd* | ctr | runc | cni-* | calico-* | cilium-* | k3s-*) ;;
 	*) "$2" --version ;;
 	esac 2>/dev/null || true
 }
@@ -201,6 +210,8 @@ build() { # name, folder, package, flags, target, tags
 		mkdir -p "$module"
 		cp "$here/$2"/go.* "$module/"
 	fi
+	# k3s refuses to start unless it knows the release of its compiler.
+	[ "$1" != k3s-server ] || set -- "${@:1:3}" "$4 -X $k3s/pkg/version.UpstreamGolang=$(cd "$module" && go env GOVERSION)" "${@:5}"
 	# The compiler is faster with fewer garbage collections, and without the debug information that the linker drops.
 	(cd "$module" && CGO_ENABLED=$cgo GOGC=400 GOFLAGS="-mod=$mod -buildvcs=false" \
 		go build -trimpath -gcflags=all=-dwarf=false -tags "$6" -ldflags "$4" -o "$part" "$3") >"$log" 2>&1 &
@@ -229,6 +240,7 @@ build() { # name, folder, package, flags, target, tags
 	case $1 in
 	calico) from_source "$calico" manifests/calico.yaml ;;
 	calico-node) from_source "$calico" node/filesystem confd/etc ;;
+	k3s-server) from_source "$k3s" install.sh manifests/{rolebindings,ccm}.yaml pkg/agent/templates/templates.go ;;
 	flanneld) from_source "$3" Documentation/kube-flannel.yml ;;
 	cilium-agent)
 		from_source "$cilium" bpf install/kubernetes/cilium plugins/cilium-cni/{install-plugin,cni-uninstall}.sh \
@@ -313,7 +325,7 @@ prepare_etcd_faults() {
 
 KUBE=${KUBE:-}
 [[ $KUBE =~ ^(|newest|1\.[0-9]+(\.[0-9]+)?)$ ]] || die "invalid release KUBE=$KUBE" "use the form KUBE=1.23, KUBE=1.23.6 or KUBE=newest"
-[[ ! " $* " =~ \ (new|old|cilium|velero|packages|previous)\  ]] || KUBE=newest
+[[ ! " $* " =~ \ (new|old|k3s|cilium|velero|packages|previous)\  ]] || KUBE=newest
 bin=${TESTBED_BIN:-$bed/bin${KUBE:+-$KUBE}}
 [[ $kube. != "v$KUBE".* ]] || KUBE=newest
 [[ $KUBE != newest && -z ${TESTBED_FORCE_BUILD:-} ]] || packaged_kube=
@@ -335,14 +347,17 @@ for part in "${@:-test}"; do
 		prepare_etcd_faults
 		chosen+=" $etcds etcd-3.7.0"
 		;;
-	new | old)
+	new | old | k3s)
 		prepare_hosts
 		prepare_nodes || die "cannot create the hosts of a kubeadm cluster"
 		install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
 		install_tool busybox busybox "need a kubeadm cluster"
 		chosen+=" $part kubectl etcdctl crictl coredns cni-bridge $cni_plugins"
-		[ "$part" = old ] || chosen+=" $control_plane $nodes etcdutl kubeadm kube-proxy calico calico-node calico-install"
-		[ "$part" = new ] || chosen+=" etcd-3.5.5 etcdctl-3.5.5 etcdutl-3.5 flanneld flannel"
+		case $part in
+		new) chosen+=" $control_plane $nodes etcdutl kubeadm kube-proxy calico calico-node calico-install" ;;
+		old) chosen+=" etcd-3.5.5 etcdctl-3.5.5 etcdutl-3.5 flanneld flannel" ;;
+		k3s) chosen+=" k3s-server k3s-shim runc flannel" ;;
+		esac
 		;;
 	cilium)
 		install_tool clang-19 clang-19 "need Cilium"
@@ -426,6 +441,10 @@ fi
 if is_chosen new; then
 	"$here/kubeadm/networks.sh" "$bin" "$store" coredns calico
 	"$here/kubeadm/image.sh" "$bin" "$store" new
+fi
+if is_chosen k3s; then
+	"$here/kubeadm/networks.sh" "$bin" "$store" coredns
+	"$here/kubeadm/image.sh" "$bin" "$store" k3s
 fi
 ! is_chosen packages || "$here/kubeadm/packages.sh" "$bin" "$store"
 if is_chosen old; then

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Runs a cluster created by the real kubeadm. The hosts are namespaces of this machine (host.sh). One more namespace is around
+# Runs a cluster of the real kubeadm or k3s. The hosts are namespaces of this machine (host.sh). One more namespace is around
 # them, for the operator. It has the bridge between the hosts, and all processes end with its first process.
 #
 #   bed.sh run new|old three|single|bare
+#   bed.sh run k3s three|single
 #
 # It runs until the end of stdin (Ctrl-D). When the cluster is ready, it prints the ID of the first process in the outer
-# namespaces, and the folder of the cluster. Needs root, and `../build.sh new` or `old`.
+# namespaces, and the folder of the cluster. Needs root, and `../build.sh new`, `old` or `k3s`.
 #
 #   three    cp1, cp2, cp3 behind a load balancer, and w1
 #   single   cp1, w1, w2
@@ -170,6 +171,19 @@ form_cluster() {
 		booting+=($!)
 	done
 	for number in "${booting[@]}"; do wait "$number"; done
+	if [ "$CLUSTER" = k3s ]; then
+		# shellcheck source=../k3s/cluster.sh
+		. "$here/../k3s/cluster.sh"
+		form_k3s
+	else
+		form_kubeadm
+	fi
+	kubectl wait --for=condition=Ready --timeout=3m nodes --all
+	kubectl wait --for=condition=Ready --timeout=3m --all-namespaces pods --all
+}
+
+form_kubeadm() {
+	local name
 	[ "$SHAPE" != bare ] || bridges 10-testbed "$(by_age 10.88 10.244)"
 	say "kubeadm init"
 	init_config | kubeadm_on cp1 init --upload-certs --skip-phases=addon/coredns
@@ -183,8 +197,6 @@ form_cluster() {
 		say "kubeadm join on $name"
 		join_config "$name" | kubeadm_on "$name" join
 	done
-	kubectl wait --for=condition=Ready --timeout=3m nodes --all
-	kubectl wait --for=condition=Ready --timeout=3m --all-namespaces pods --all
 }
 
 # The first process of the outer namespaces. It becomes the parent of orphaned processes, and bash reaps them.
@@ -260,9 +272,9 @@ take_down() {
 }
 
 case $* in
-'run '@(new|old)' '@(three|single|bare)) run "$2" "$3" ;;
+'run '@(new|old)' '@(three|single|bare) | 'run k3s '@(three|single)) run "$2" "$3" ;;
 inside) inside ;;
 form) form_cluster ;;
 'bridges '*) . "$BED/settings" && "$@" ;;
-*) die "usage: bed.sh run new|old three|single|bare" ;;
+*) die "usage: bed.sh run new|old|k3s three|single|bare" ;;
 esac

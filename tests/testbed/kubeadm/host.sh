@@ -97,7 +97,7 @@ case $1 in
 on)
 	[ ! -e "$disk/power" ] || { echo "error: host $name is already on" >&2 && exit 1; }
 	if [ ! -d "$disk" ]; then
-		mkdir -p "$disk"/{upper/etc,work,root,containerd,docker} "$BED/logs/$name"
+		mkdir -p "$disk"/{upper/etc,work,root,containerd,docker,rancher} "$BED/logs/$name"
 		echo "$name" >"$disk/upper/etc/hostname"
 		tr -d - </proc/sys/kernel/random/uuid >"$disk/upper/etc/machine-id"
 		# Hard links are enough for layers and blobs, because they never change. The databases do.

@@ -2,7 +2,7 @@
 # Creates the image for the hosts of a kubeadm cluster: a Debian root file system with kubelet, a container runtime and sshd,
 # and the container images.
 #
-#   image.sh BIN STORE new|old     links host-new or host-old into BIN
+#   image.sh BIN STORE new|old|k3s     links host-new, host-old or host-k3s into BIN
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -12,17 +12,32 @@ cluster=$3
 # The documentation of kubeadm uses haproxy in front of several API servers. Here it runs outside of the hosts.
 packages=systemd,systemd-sysv,dbus,openssh-server,iptables,conntrack,socat,ethtool,iproute2,iputils-ping,kmod,procps
 packages+=,ca-certificates,haproxy,curl,sudo,busybox-static,locales,firewalld,keepalived
-if [ "$cluster" = new ]; then
+case $cluster in
+new)
 	packages+=,ipset,nftables
 	kube=$bin backend=nft network=calico
 	programs=("$bin"/{containerd,containerd-shim-runc-v2,ctr,runc,etcdctl})
-else
+	;;
+old)
 	packages+=,docker.io,docker-registry
 	kube=$bin/old backend=legacy network=flannel
 	programs=()
+	;;
+k3s)
+	packages+=,ipset,nftables
+	kube=$bin
+	# The kubectl of the operator. On a host, the link of k3s comes first in PATH.
+	programs=("$bin/kubectl")
+	;;
+esac
+if [ "$cluster" = k3s ]; then
+	version=$("$bin/k3s-server" --version | grep -oE 'v[0-9.]+\+k3s[0-9]+')
+	parts=("$bin"/{k3s-server,k3s-shim,runc,flannel}) files=("$here"/../k3s/{image.sh,files/*})
+else
+	programs+=("$kube"/{kubeadm,kubelet,kubectl})
+	version=$("$kube/kubeadm" version --output short | grep -oE '^v[0-9.]+')
+	parts=("$kube/etcd" "$bin/$network.tar") files=()
 fi
-programs+=("$kube"/{kubeadm,kubelet,kubectl})
-version=$("$kube/kubeadm" version --output short | grep -oE '^v[0-9.]+')
 
 say() { printf 'testbed: %s\n' "$*" >&2; }
 die() {
@@ -31,8 +46,8 @@ die() {
 }
 
 key=$({
-	cat "$here/image.sh" "$here/../archive.sh" "$here"/files/*
-	readlink -e "${programs[@]}" "$kube/etcd" "$bin"/{cni-bridge,crictl,coredns.tar,"$network.tar"} | sed 's|.*/store/||'
+	cat "$here/image.sh" "$here/../archive.sh" "$here"/files/* "${files[@]}"
+	readlink -e "${programs[@]}" "${parts[@]}" "$bin"/{cni-bridge,crictl,coredns.tar} | sed 's|.*/store/||'
 } | sha256sum | cut -c1-16)
 done_folder=$store/host-$cluster-$key
 ln -sfnr "$done_folder" "$bin/host-$cluster"
@@ -90,7 +105,7 @@ configure_login() {
 	chroot "$root" useradd --create-home --password '*' ops
 	printf 'Defaults env_file=/etc/environment\nops ALL=(ALL) NOPASSWD: ALL\n' >"$root/etc/sudoers.d/ops"
 	install -Dm 644 "$root/root/ssh-key.pub" "$root/home/ops/.ssh/authorized_keys"
-	[ "$cluster" = new ] || install -Dm 600 "$root/root/ssh-key.pub" "$root/root/.ssh/authorized_keys"
+	[ "$cluster" != old ] || install -Dm 600 "$root/root/ssh-key.pub" "$root/root/.ssh/authorized_keys"
 }
 
 configure_new() {
@@ -116,19 +131,27 @@ configure_old() {
 	ln -s /lib/systemd/system/cri-v1.service "$wants/"
 }
 
-configure_root() {
-	local unit program wants=$root/etc/systemd/system/multi-user.target.wants
-	cp -L "${programs[@]}" "$root/usr/bin/"
-	# For drills. The plugins do not look there.
-	install -Dt "$root/opt/drill" "$kube/etcdctl" "$bin/crictl" "$here/files/site.sh"
-	mkdir -p "$root"/opt/cni/bin "$root"/etc/{cni/net.d,containerd,kubernetes/manifests} "$root/var/log/journal" "$wants"
+configure_kubeadm() {
+	local program
+	mkdir -p "$root"/opt/cni/bin "$root"/etc/{containerd,kubernetes/manifests}
 	for program in "$bin"/cni-*; do
 		cp -L "$program" "$root/opt/cni/bin/${program##*/cni-}"
 	done
+	cp "$here/files/kubelet.service" "$root/lib/systemd/system/"
+	ln -sf /lib/systemd/system/{containerd,kubelet}.service "$wants/"
+}
+
+configure_root() {
+	local unit wants=$root/etc/systemd/system/multi-user.target.wants
+	cp -L "${programs[@]}" "$root/usr/bin/"
+	# For drills. The plugins do not look there.
+	install -Dt "$root/opt/drill" "$kube/etcdctl" "$bin/crictl" "$here/files/site.sh"
+	mkdir -p "$root"/etc/{cni/net.d,kubernetes} "$root/var/log/journal" "$wants"
+	[ "$cluster" = k3s ] || configure_kubeadm
 	"configure_$cluster"
-	cp "$here"/files/{kubelet,site}.service "$root/lib/systemd/system/"
+	cp "$here/files/site.service" "$root/lib/systemd/system/"
 	cp "$here/files/haproxy.cfg" "$root/etc/haproxy/testbed.cfg"
-	for unit in containerd kubelet ssh site; do
+	for unit in ssh site; do
 		ln -sf "/lib/systemd/system/$unit.service" "$wants/"
 	done
 	# Drills start them.
@@ -219,11 +242,15 @@ unpack_images() {
 	rm -rf "$part"/{images,import.log,containerd.toml}
 }
 
+# shellcheck source=../k3s/image.sh
+[ "$cluster" != k3s ] || . "$here/../k3s/image.sh"
 make_root
 configure_root
-say "creating the container images of the control plane"
-make_images
-[ "$cluster" = old ] || unpack_images
+if [ "$cluster" != k3s ]; then
+	say "creating the container images of the control plane"
+	make_images
+fi
+[ "$cluster" != new ] || unpack_images
 echo "$version" >"$part/version"
 mv "$part" "$done_folder"
 say "  done in $((SECONDS - started)) s ($(du -sm "$done_folder" | cut -f1) MiB)"

@@ -8,7 +8,7 @@ root=$BED/hosts/$name/root
 
 mount -t overlay "$name" -o "lowerdir=$IMAGE/root,upperdir=$BED/hosts/$name/upper,workdir=$BED/hosts/$name/work" "$root"
 # The overlays of containers cannot be on another overlay. The logs are in the folder of the cluster, so that they stay.
-for runtime in containerd docker; do
+for runtime in $([ "$CLUSTER" = k3s ] && echo rancher || echo containerd docker); do
 	mkdir -p "$root/var/lib/$runtime"
 	mount --bind "$BED/hosts/$name/$runtime" "$root/var/lib/$runtime"
 done

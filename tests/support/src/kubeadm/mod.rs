@@ -103,6 +103,11 @@ impl Kubeadm {
             .to_owned()
     }
 
+    /// Whether k3s has created it instead of kubeadm.
+    pub fn is_k3s(&self) -> bool {
+        self.setting("CLUSTER") == "k3s"
+    }
+
     /// The kubeconfig of the administrator. Its address leads to an API server that is ready. If there is none, it
     /// closes connections.
     pub fn kubeconfig(&self) -> PathBuf {

@@ -28,11 +28,11 @@ impl Kubeadm {
 
     /// Starts four pods of `web`, which tolerate the control plane. Their budget keeps three.
     pub fn run_web(&self) {
-        let image = self.host("cp1").read(&[
-            "sh",
-            "-c",
-            "kubeadm config images list --config /root/kubeadm.yaml | grep /pause:",
-        ]);
+        let list: &str = "kubeadm config images list --config /root/kubeadm.yaml | grep /pause:";
+        let image: String = match self.is_k3s() {
+            true => "rancher/mirrored-pause:3.6".to_owned(),
+            false => self.host("cp1").read(&["sh", "-c", list]),
+        };
         let (metadata, labels) = (json!({"name": "web", "namespace": "default"}), json!({"app": "web"}));
         let pod = json!({"tolerations": [{"key": "node-role.kubernetes.io/control-plane"}, {"key": "node-role.kubernetes.io/master"}],
             "containers": [{"name": "app", "image": image.trim()}]});

@@ -25,15 +25,19 @@ impl Kubeadm {
     }
 
     fn certified(&self, user: &str) -> PathBuf {
-        let text = self.host("cp1").read(&[
-            "kubeadm",
-            "kubeconfig",
-            "user",
-            "--client-name",
-            user,
-            "--config",
-            CONFIG,
-        ]);
+        let words: &[&str] = match self.is_k3s() {
+            true => &["sh", "-ec", SIGN_WITH_K3S, user, &self.setting("ENDPOINT")],
+            false => &[
+                "kubeadm",
+                "kubeconfig",
+                "user",
+                "--client-name",
+                user,
+                "--config",
+                CONFIG,
+            ],
+        };
+        let text = self.host("cp1").read(words);
         let path = self.dir().join(format!("{user}.kubeconfig"));
         std::fs::write(&path, text).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
         path
@@ -58,3 +62,10 @@ impl Kubeadm {
 
 /// The configuration of kubeadm, which it needs to sign certificates.
 const CONFIG: &str = "/root/kubeadm.yaml";
+
+/// Prints a kubeconfig for the user `$0`. `$1` is the endpoint of the cluster, or empty.
+const SIGN_WITH_K3S: &str = r#"cd "$(mktemp -d)"; ca=/var/lib/rancher/k3s/server/tls/client-ca
+openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj "/CN=$0" -days 2 -CA $ca.crt -CAkey $ca.key 2>/dev/null
+sed "s|127.0.0.1:6443|${1:-10.77.0.11:6443}|; s|certificate-data: .*|certificate-data: $(base64 -w0 crt)|
+    s|key-data: .*|key-data: $(base64 -w0 key)|" /etc/rancher/k3s/k3s.yaml
+rm -r "$PWD""#;

@@ -30,6 +30,9 @@ ip link add site0 type bridge
 ip route add 198.51.100.0/24 dev eth0
 if command -v docker; then
 	docker start site || docker run -d --name site --stop-signal KILL "$(tar -cC /opt/site . | docker import -)" /busybox sleep 99d
+elif [ -d /opt/k3s ]; then
+	# The only runtime is that of k3s.
+	systemd-run -u site-program chroot /opt/site /busybox sleep 99d
 else
 	ctr -n site containers rm site || :
 	ctr -n site run -d --null-io --rootfs /opt/site site /busybox sleep 99d
