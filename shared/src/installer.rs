@@ -2,6 +2,9 @@
 //!
 //! A default is a guess. Where a process or a setting names a path, that path counts.
 
+mod bundle;
+
+pub use self::bundle::{Bundle, K3S, RKE2, Role};
 use crate::ui::quoted;
 
 /// The folder of the kubeconfigs of a node.

@@ -32,6 +32,8 @@ pub enum Remedy {
         new: IpNet,
     },
     Evict(Vec<PodName>),
+    /// That of k3s, whose process is the agent of its CNI.
+    RestartUnit(&'static str),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -86,7 +88,9 @@ impl Repair {
 impl Remedy {
     pub fn subject(&self) -> Subject {
         match self {
-            Self::Fix(Fix::Restart(_) | Fix::Set(..)) | Self::FlannelNetwork { .. } => Subject::Agent,
+            Self::Fix(Fix::Restart(_) | Fix::Set(..)) | Self::FlannelNetwork { .. } | Self::RestartUnit(_) => {
+                Subject::Agent
+            }
             Self::Fix(Fix::OnNode { batches, .. }) => {
                 Subject::OnNode(batches.iter().map(|batch| format!("{batch:?}")).collect())
             }
@@ -105,7 +109,7 @@ impl Remedy {
     pub fn rank(&self) -> u8 {
         match self {
             Self::Kernel(_) => 0,
-            Self::FlannelNetwork { .. } => 1,
+            Self::FlannelNetwork { .. } | Self::RestartUnit(_) => 1,
             Self::Fix(fix) => fix.rank(),
             Self::Evict(_) => u8::MAX,
         }

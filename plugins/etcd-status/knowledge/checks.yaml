@@ -543,7 +543,7 @@
 
 - id: W2
   title: No etcd pods
-  levels: WARN
+  levels: INFO, WARN
   meaning: >-
     kube-system has no etcd pod: the control plane is managed, its etcd is external, or it uses another database (k3s with SQLite,
     MicroK8s).

@@ -7,7 +7,7 @@ use super::{
     chain::{State, Symptom},
     leads::{self, Difference},
     logs,
-    parts::{KUBELET, Part},
+    parts::Part,
     settings::Setting,
 };
 
@@ -59,7 +59,7 @@ impl<'a> Case<'a> {
             let logged: Vec<String> = match self.symptom.state {
                 State::Stopped | State::CutOff | State::Rejected => Vec::new(),
                 // Without a CNI, the kubelet logs only what follows from that.
-                _ if self.symptom.link == Link::PodNetwork && self.part == KUBELET => Vec::new(),
+                _ if self.symptom.link == Link::PodNetwork && self.part == self.own.kubelet() => Vec::new(),
                 _ => logs::errors(self.own, self.part),
             };
             self.symptom
@@ -74,7 +74,9 @@ impl<'a> Case<'a> {
     /// Those that can be its cause. A program that runs also logs what tenants send, and one that has exited can have
     /// survived its earlier errors.
     pub fn last_errors(&self) -> &[String] {
-        match self.symptom.state == State::Down || self.symptom.link == Link::PodNetwork {
+        // A bundle that waits has started no kubelet yet.
+        let waits: bool = self.symptom.state == State::Starting && self.own.is_bundle(self.part);
+        match waits || self.symptom.state == State::Down || self.symptom.link == Link::PodNetwork {
             true => self.errors().get(..3).unwrap_or(self.errors()),
             false => self.symptom.said.as_slice(),
         }

@@ -13,6 +13,8 @@ use super::{
 
 /// In seconds. A unit that exits at once is active for a moment at each try.
 const BRIEFLY: i64 = 4;
+/// In seconds: a bundle that has run for longer has started all its parts.
+const LONGEST_TRY: i64 = 60;
 /// In the order of their examination. A defect of the host mostly shows in a program, whose cause then names it.
 pub(super) const LINKS: [Link; 9] = [
     Link::Runtime,
@@ -95,7 +97,7 @@ impl Symptom {
 
 pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
     if view.depth == Depth::Units {
-        let mut units = own.runtimes().into_iter().chain([KUBELET]);
+        let mut units = own.runtimes().into_iter().chain([own.kubelet()]);
         return units.find_map(|part| unit(own, part));
     }
     LINKS.into_iter().find_map(|link| of_link(own, view, link))
@@ -103,17 +105,20 @@ pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
 
 /// It assumes that the earlier links work. A condition of the Node can show that another link is broken.
 pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom> {
-    let pod = |part: Part| own.static_pods().contains(&part).then(|| static_pod(own, link, part))?;
+    let pod = |part: Part| match own.holder(part) == part {
+        true => own.static_pods().contains(&part).then(|| static_pod(own, link, part))?,
+        false => inner(own, link, part),
+    };
     match link {
         Link::Runtime => {
             let runtimes: Vec<Part> = own.runtimes();
             let of_unit: Option<Symptom> = runtimes.iter().find_map(|part| unit(own, *part));
             of_unit.or_else(|| runtime(own, &runtimes))
         }
-        Link::Kubelet => unit(own, KUBELET).or_else(|| health(own, link, KUBELET)),
+        Link::Kubelet => kubelet(own),
         Link::Etcd => pod(ETCD).or_else(|| unit(own, own.etcd_unit()?)),
         Link::ApiServer => pod(API_SERVER),
-        Link::Access => access(own, view, link, KUBELET),
+        Link::Access => access(own, view, link, own.kubelet()),
         Link::Controllers => CONTROLLERS
             .into_iter()
             .filter(|part| own.static_pods().contains(part))
@@ -121,11 +126,11 @@ pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom>
         Link::Node => node(own, view),
         Link::Host => {
             let is_unfit: bool = failed_disk(own).is_some() || lost_resolver(own).is_some();
-            is_unfit.then(|| Symptom::new(link, KUBELET, State::Unfit, "cannot start pods"))
+            is_unfit.then(|| Symptom::new(link, own.kubelet(), State::Unfit, "cannot start pods"))
         }
         Link::PodNetwork => ignored_cni(own)
             .or_else(|| other_cgroups(own))
-            .or_else(|| new_pod(*own.runtimes().last()?, &pod_failure(own, view)?))
+            .or_else(|| new_pod(own.runtime()?, &pod_failure(own, view)?))
             .or_else(|| from_outside(own, view.unreached.as_ref()?)),
     }
 }
@@ -133,7 +138,7 @@ pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom>
 pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
     let unit = own.unit(part.name())?;
     let link: Link = match part {
-        KUBELET => Link::Kubelet,
+        _ if part == own.kubelet() => Link::Kubelet,
         ETCD_UNIT => Link::Etcd,
         _ => Link::Runtime,
     };
@@ -147,6 +152,62 @@ pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
         _ => (State::Starting, "has not finished its start"),
     };
     Some(Symptom::new(link, part, state, predicate))
+}
+
+fn kubelet(own: &Reading) -> Option<Symptom> {
+    let part: Part = own.kubelet();
+    let found: Option<Symptom> = unit(own, part).or_else(|| health(own, Link::Kubelet, part));
+    if !own.is_bundle(part) {
+        return found;
+    }
+    let Some(symptom) = found else {
+        return runtime(own, &[part]);
+    };
+    let awaited = || (symptom.state == State::Starting).then(|| awaited(own, part))?;
+    let exits = || {
+        let is_between_exits: bool = matches!(symptom.state, State::Starting | State::Silent) && is_in_loop(own, part);
+        is_between_exits.then(|| Symptom::new(Link::Kubelet, part, State::Down, "does not start"))
+    };
+    Some(exits().or_else(awaited).unwrap_or(symptom))
+}
+
+/// A bundle starts one part after another, so it can run for many seconds before a wrong setting ends it.
+pub(super) fn is_in_loop(own: &Reading, part: Part) -> bool {
+    let restarts: Option<u32> = own
+        .unit(part.name())
+        .and_then(|unit| unit.get("NRestarts").parse().ok());
+    restarts >= Some(2) && own.process(part).is_none_or(|process| process.age < LONGEST_TRY)
+}
+
+/// A bundle waits without a limit for the quorum of its etcd, or for the server that it joins.
+fn awaited(own: &Reading, part: Part) -> Option<Symptom> {
+    match own.has_embedded_etcd() {
+        true => inner(own, Link::Etcd, ETCD),
+        false => unreached_upstream(own, part),
+    }
+}
+
+/// A part inside of the process of a bundle.
+fn inner(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let symptom: Symptom = health(own, link, part)?;
+    let holder: Part = own.holder(part);
+    Some(Symptom {
+        part: holder,
+        text: format!("{holder} runs, but its {part} is not healthy"),
+        ..symptom
+    })
+}
+
+fn unreached_upstream(own: &Reading, part: Part) -> Option<Symptom> {
+    let server = own
+        .upstream(part)
+        .filter(|server| Some(server) != own.server(part).as_ref())?;
+    let url: String = format!("{}/livez", server.value.trim_end_matches('/'));
+    let failure: Failure = own
+        .request(&url)?
+        .err()
+        .filter(|failure| matches!(failure, Failure::NoAnswer(_)))?;
+    Some(Symptom::new(Link::Access, part, State::CutOff, "does not reach its server").at(&url, &failure))
 }
 
 fn frozen(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
@@ -163,8 +224,11 @@ fn runtime(own: &Reading, units: &[Part]) -> Option<Symptom> {
         _ => own.outcome("runtime", own.socket().filter(|socket| !socket.is_empty())?)?,
     };
     let said: &str = answer.text.lines().next().unwrap_or_default();
-    (answer.code != 0)
-        .then(|| Symptom::new(Link::Runtime, part, State::Silent, "does not answer the kubelet").saying(said))
+    let predicate: &str = match own.is_bundle(part) {
+        true => "runs, but its containerd does not answer",
+        false => "does not answer the kubelet",
+    };
+    (answer.code != 0).then(|| Symptom::new(Link::Runtime, part, State::Silent, predicate).saying(said))
 }
 
 fn health(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
@@ -195,12 +259,18 @@ fn access(own: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom>
     }
     if let Some(url) = own.server(part).map(|server| format!("{}/livez", server.value)) {
         own.ask("url", &url)?;
+        // A relay also knows the other servers, so the chosen one matters only if the relay fails.
+        if let Some(Err(_)) = own.request(&url)
+            && let Some(symptom) = unreached_upstream(own, part)
+        {
+            return Some(symptom);
+        }
         if let Some(Err(failure @ Failure::NoAnswer(_))) = own.request(&url) {
             return Some(symptom(State::CutOff, "does not reach the API server").at(&url, &failure));
         }
     }
     // Each start of kubectl is expensive, and a Lease that is read anyway also shows the login.
-    let needs_lease: bool = part == KUBELET || view.depth == Depth::Proofs;
+    let needs_lease: bool = part == own.kubelet() || view.depth == Depth::Proofs;
     if needs_lease
         && own
             .outcome("api", &format!("{} {kubeconfig}", lease_path(own, part)?))?
@@ -220,7 +290,14 @@ fn access(own: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom>
 }
 
 fn node(own: &Reading, view: &View) -> Option<Symptom> {
-    let silent = || Symptom::new(Link::Node, KUBELET, State::NotReporting, "runs, but does not report");
+    let silent = || {
+        Symptom::new(
+            Link::Node,
+            own.kubelet(),
+            State::NotReporting,
+            "runs, but does not report",
+        )
+    };
     if has_stale_lease(own) == Some(true) {
         return Some(silent());
     }
@@ -229,7 +306,7 @@ fn node(own: &Reading, view: &View) -> Option<Symptom> {
         return Some(silent());
     };
     let message: &str = ready["message"].as_str().unwrap_or_default();
-    let unfit = |link: Link, what: &str| Symptom::new(link, KUBELET, State::Unfit, &format!("reports {what}"));
+    let unfit = |link: Link, what: &str| Symptom::new(link, own.kubelet(), State::Unfit, &format!("reports {what}"));
     let is_true = |kind: &&str| condition(&node, kind).is_some_and(|condition| condition["status"] == "True");
     match ["DiskPressure", "MemoryPressure", "PIDPressure"]
         .into_iter()

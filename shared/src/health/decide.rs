@@ -88,17 +88,26 @@ impl Diagnosis {
     /// `others` are for comparisons.
     pub fn of(own: &Reading, others: &[Reading], view: &View) -> Self {
         let is_kubeadm: bool = own.has(KUBEADM.certificates);
-        if !own.unit("kubelet").is_some_and(|unit| unit.exists() || is_kubeadm) {
+        if !own
+            .unit(own.kubelet().name())
+            .is_some_and(|unit| unit.exists() || is_kubeadm)
+        {
             let why: &str = match own.has_missed("unit") {
                 true => "systemctl is missing there, or has failed",
-                false => "systemd has no unit kubelet there, and other installers are not examined",
+                false => "systemd has no unit kubelet, k3s or k3s-agent there, and other installers are not examined",
             };
             return Self {
                 unread: Some(why),
                 ..Self::default()
             };
         }
-        let units: Vec<Part> = [own.runtimes(), vec![KUBELET]].concat();
+        if own.is_on("disable-agent") && chain::unit(own, own.kubelet()).is_none() {
+            return Self {
+                unread: Some("it is a server without a kubelet"),
+                ..Self::default()
+            };
+        }
+        let units: Vec<Part> = [own.runtimes(), vec![own.kubelet()]].concat();
         let names = |applies: &dyn Fn(Part) -> bool| -> Vec<String> {
             units
                 .iter()
@@ -140,7 +149,7 @@ impl Diagnosis {
             swap: own.swap(),
             pace: own.pace,
             serving: api_server,
-            has_etcd: own.has(&ETCD.manifest()) || etcd.is_some(),
+            has_etcd: own.has(&ETCD.manifest()) || etcd.is_some() || own.has_embedded_etcd(),
             runs_etcd: own.process(ETCD).is_some(),
             notes: remarks.into_iter().chain(notes::unread_parts(own)).collect(),
         }
@@ -155,7 +164,7 @@ fn is_on_node(fault: &Fault) -> bool {
 fn unread(own: &Reading, view: &View) -> Option<&'static str> {
     let lacks = |tool: &str| own.ask("program", tool) == Some("");
     // A new pod proves all links of a worker.
-    let has_other_proof: bool = view.tests_pod && own.static_pods().is_empty();
+    let has_other_proof: bool = view.tests_pod && !own.is_control_plane();
     if !has_other_proof && lacks("curl") {
         return Some("it lacks curl, which tests its probes");
     }
@@ -180,7 +189,7 @@ fn is_disabled(own: &Reading, part: Part) -> bool {
                 .unit(&format!("{}.socket", part.name()))
                 .is_some_and(|socket| socket.get("UnitFileState") == "enabled")
     };
-    unit.get("UnitFileState") == "disabled" && (part == KUBELET || !starts_otherwise())
+    unit.get("UnitFileState") == "disabled" && (part == own.kubelet() || !starts_otherwise())
 }
 
 fn explain(case: &Case<'_>, view: &View) -> Fault {
@@ -273,7 +282,11 @@ fn next_step(case: &Case<'_>) -> String {
 
 /// A static pod exits while the one before it is still starting.
 pub(super) fn has_new_process(own: &Reading) -> bool {
-    let parts = own.runtimes().into_iter().chain([KUBELET]).chain(own.static_pods());
+    let parts = own
+        .runtimes()
+        .into_iter()
+        .chain([own.kubelet()])
+        .chain(own.static_pods());
     parts
         .filter_map(|part| own.process(part))
         .any(|process| process.age < SETTLING)
@@ -311,8 +324,10 @@ fn restart(case: &Case<'_>, view: &View, outlook: Outlook) -> Option<Repair> {
             KUBELET
         }
         // One slow answer is no reason while the kubelet is content.
+        // Each member is unhealthy while etcd has no quorum.
+        _ if case.symptom.link == Link::Etcd && own.is_bundle(case.part) => return None,
         (Part::Unit(_), State::Silent) if !is_ready() => case.part,
-        (Part::Unit(_), State::NotReporting) => KUBELET,
+        (Part::Unit(_), State::NotReporting) => own.kubelet(),
         _ => return None,
     };
     let stopped = Symptom::new(case.symptom.link, unit, State::Stopped, "");

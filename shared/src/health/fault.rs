@@ -123,7 +123,7 @@ impl Fault {
             outlook: Outlook::Open,
             repair: None,
             ends_with_join: false,
-            is_of_control_plane: !own.static_pods().is_empty(),
+            is_of_control_plane: own.is_control_plane(),
         }
     }
 

@@ -5,16 +5,19 @@ use std::{cmp::Reverse, time::Duration};
 use super::{
     Link, Reading,
     case::Case,
-    parts::{CA, CONFIG, CONTROLLERS, ETCD, KUBELET, Part},
+    parts::{CA, CONFIG, CONTROLLERS, ETCD, Part},
     settings::{HIDDEN, Setting, is_slip, parse},
     stored::{Stored, needed_resolver},
 };
-use crate::ui::human_duration;
+use crate::{installer::Bundle, ui::human_duration};
 
 /// In seconds: kubeadm writes all its files within this time.
 const SETUP: i64 = 30;
 /// Beginnings of keys whose values belong to one node.
-const OWN: [&str; 5] = [
+const OWN: [&str; 8] = [
+    "cluster-init",
+    "node-label",
+    "node-name",
     "--initial-cluster",
     "--provider-id",
     "providerID",
@@ -102,7 +105,7 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
 
 pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     // Each member is unhealthy while etcd has no quorum.
-    if case.symptom.part == ETCD && !case.is_down() {
+    if case.symptom.link == Link::Etcd && case.symptom.part == case.own.holder(ETCD) && !case.is_down() {
         return Vec::new();
     }
     let mut files: Vec<String> = case.own.files(case.part);
@@ -197,7 +200,8 @@ fn latest_file(own: &Reading, part: Part) -> Option<(i64, String)> {
     let program: Option<String> = own.setting(part, "ExecStart").map(|start| start.value);
     let files = own.files(part).into_iter().chain(program);
     let (time, file) = files.filter_map(|file| Some((own.changed(&file)?, file))).max()?;
-    (time > own.changed(CA)? + SETUP).then_some((time, file))
+    let first: &str = own.bundled().map_or(CA, |_| Bundle::NODE_PASSWORD);
+    (time > own.changed(first)? + SETUP).then_some((time, file))
 }
 
 /// A wrong setting of the kubelet or the runtime can first show in another part, and one of the API server in its clients.
@@ -212,7 +216,7 @@ pub(super) fn changed_last(case: &Case<'_>) -> Part {
     let parts = own
         .runtimes()
         .into_iter()
-        .chain([KUBELET])
+        .chain([own.kubelet()])
         .chain(servers)
         .chain([case.part]);
     parts.max_by_key(|part| latest_file(own, *part)).unwrap_or(case.part)
@@ -228,7 +232,8 @@ pub(super) fn other_version(case: &Case<'_>) -> Option<String> {
     let Part::Unit(name) = case.part else { return None };
     let peer: &Reading = case.peer()?;
     let [own, usual] = [case.own, peer].map(|node| {
-        let mut words = node.ask("version", name)?.split([' ', ',', '\n']);
+        let program: &str = Bundle::of_unit(name).map_or(name, |bundle| bundle.program);
+        let mut words = node.ask("version", program)?.split([' ', ',', '\n']);
         words.find(|word| word.trim_start_matches('v').starts_with(|c: char| c.is_ascii_digit()))
     });
     let (own, usual) = own.zip(usual).filter(|(own, usual)| own != usual)?;

@@ -6,9 +6,11 @@ use serde_json::Value;
 use super::{
     Reading,
     causes::names::inputs,
+    chain::is_in_loop,
     parts::{KUBELET, Part},
     reading::seconds,
 };
+use crate::installer::Bundle;
 
 /// In seconds: a program that runs repeats an error that lasts.
 pub(super) const RECENT: i64 = 60;
@@ -27,6 +29,9 @@ const FAILURES: [&str; 10] = [
     "not defined",
     "no such",
 ];
+
+/// Parts of the lines with which a bundle ends.
+const ENDINGS: [&str; 3] = ["level=fatal", "Shutdown request received", "panic: "];
 
 /// When a file of a part has last changed, or a unit before it has started.
 pub(super) fn last_change(own: &Reading, part: Part) -> i64 {
@@ -66,6 +71,9 @@ pub(super) fn last_output(own: &Reading, part: Part) -> Option<i64> {
 /// The oldest first.
 pub(super) fn errors(own: &Reading, part: Part) -> Vec<String> {
     let changed: i64 = last_change(own, part);
+    if own.is_bundle(part) {
+        return of_bundle(own, part, changed);
+    }
     let runs: bool = own.process(part).is_some();
     let started: Option<i64> = last_start(own, part).filter(|started| runs || *started >= changed);
     let since: Option<i64> = started.map(|started| if runs { started.max(own.now() - RECENT) } else { started });
@@ -84,9 +92,42 @@ pub(super) fn errors(own: &Reading, part: Part) -> Vec<String> {
     lines
 }
 
+/// All parts share one journal, and fail when the first one ends the process. So the error that has ended it comes last.
+fn of_bundle(own: &Reading, part: Part, changed: i64) -> Vec<String> {
+    let Some(started) = last_start(own, part) else {
+        return Vec::new();
+    };
+    let since: i64 = match own.process(part) {
+        // This try has not yet come to its error.
+        Some(_) if is_in_loop(own, part) => changed.max(started - RECENT),
+        Some(_) => started.max(own.now() - RECENT),
+        None if started < changed => return Vec::new(),
+        None => started,
+    };
+    let mut lines: Vec<String> = journal(own, part.name(), since)
+        .filter(|line| !line.contains(" pod="))
+        .collect();
+    lines.sort_by_key(|line| ENDINGS.iter().any(|words| line.contains(words)) && !line.contains("context canceled"));
+    if lines.last().is_some_and(|line| line.contains("containerd exited")) {
+        let log: Option<&str> = own.in_data(Bundle::RUNTIME_LOG).and_then(|file| own.ask("tail", &file));
+        lines.extend(log.unwrap_or_default().lines().filter_map(error).next_back());
+    }
+    let mut texts: Vec<String> = lines.iter().map(|line| message(line).to_owned()).collect();
+    texts.dedup();
+    texts
+}
+
+/// The text in a line of logrus: `time="..." level=fatal msg="TEXT"`.
+fn message(line: &str) -> &str {
+    let text: Option<&str> = line
+        .strip_prefix("time=")
+        .and_then(|rest| Some(rest.split_once(" msg=\"")?.1));
+    text.map_or(line, |text| text.strip_suffix('"').unwrap_or(text))
+}
+
 /// The latest error about the sandbox of a pod.
 pub(super) fn failed_sandbox(own: &Reading, since: i64) -> Option<String> {
-    let lines = journal(own, "kubelet", since.max(own.now() - RECENT));
+    let lines = journal(own, own.kubelet().name(), since.max(own.now() - RECENT));
     lines
         .filter(|line| line.contains("CreatePodSandbox for pod failed"))
         .last()
@@ -157,6 +198,7 @@ pub(super) fn error(line: &str) -> Option<String> {
     let is_usage: bool = line.starts_with([' ', '\t']) || line.starts_with("Flag --") || line.contains("=true|false");
     let text: &str = match line.split_once("] ").filter(|(prefix, _)| prefix.contains(".go:")) {
         Some((prefix, text)) => prefix.starts_with(['E', 'F']).then_some(text)?,
+        None if line.contains("msg=\"Waiting to retrieve") => line,
         None if is_usage || line.contains("level=warn") => return None,
         None => FAILURES
             .iter()

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use super::{Reading, causes::resolver::DEFAULT, leads::translated, logs, parts::KUBELET};
+use super::{Reading, causes::resolver::DEFAULT, leads::translated, logs};
 pub use super::{
     causes::{
         follow::{Followed, Speaker, follow},
@@ -18,7 +18,7 @@ pub use crate::firewall::has_port;
 impl Reading {
     /// Those in its unit, its configuration and its kubeconfig.
     pub fn kubelet_settings(&self) -> Vec<Setting> {
-        self.settings(KUBELET)
+        self.settings(self.kubelet())
     }
 
     /// The name servers in a resolver file. None if it is unread.

@@ -4,6 +4,7 @@
 //! pure functions of a [`Reading`], which notes each question that it cannot answer. [`examine`] asks the node those, and
 //! decides again until none is left. So a log is read only after a symptom, and a recorded reading is a test.
 
+mod bundled;
 mod case;
 mod causes;
 mod chain;

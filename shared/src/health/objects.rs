@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::{
     Reading, View,
-    parts::{KUBECONFIG, KUBELET, Part},
+    parts::{KUBELET, Part},
 };
 
 /// In seconds. A kubelet renews its Lease every 10.
@@ -13,7 +13,7 @@ const HEARTBEAT: i64 = 25;
 
 /// The argument of a question for the API server. Nothing if that does not answer.
 fn request(own: &Reading, path: &str) -> Option<String> {
-    let kubeconfig: String = own.kubeconfig(KUBELET).unwrap_or_else(|| KUBECONFIG.to_owned());
+    let kubeconfig: String = own.kubelet_kubeconfig();
     if let Some(url) = own.server(KUBELET).map(|server| format!("{}/livez", server.value)) {
         own.ask("url", &url)?;
         own.request(&url).transpose().ok()?;
@@ -42,7 +42,7 @@ pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
 /// That of the kubelet, or that of the leader among the controllers with this name.
 pub(super) fn lease_path(own: &Reading, part: Part) -> Option<String> {
     let (namespace, name): (&str, String) = match part {
-        KUBELET => ("kube-node-lease", own.registered_name()?),
+        _ if own.holder(KUBELET) == part || part == KUBELET => ("kube-node-lease", own.registered_name()?),
         _ => ("kube-system", part.name().to_owned()),
     };
     Some(format!(

@@ -7,11 +7,11 @@ use serde_json::Value;
 use super::{
     Reading,
     settings::{Setting, last, parse},
-    system::{Process, authority, url},
+    system::{Listener, Process, authority, url},
 };
 pub(super) use crate::installer::MANIFESTS;
 use crate::{
-    installer::{ETCD_SERVICE, Installer, KUBEADM, certificates_folder},
+    installer::{Bundle, ETCD_SERVICE, Installer, KUBEADM, certificates_folder},
     machine::runtime_of,
 };
 
@@ -63,12 +63,18 @@ impl fmt::Display for Part {
 impl Reading {
     /// Where the kubelet looks for its runtime.
     pub(super) fn socket(&self) -> Option<&str> {
+        if self.bundled().is_some() {
+            let is_other: bool = self.is_on("docker") || self.option("container-runtime-endpoint").is_some();
+            return (!is_other).then_some(Bundle::SOCKET);
+        }
         Some(self.ask("socket", "")?.trim_start_matches("unix://"))
     }
 
     /// The units of its runtime, in the order of their start.
     pub(super) fn runtimes(&self) -> Vec<Part> {
-        let Some(socket) = self.socket() else { return Vec::new() };
+        let Some(socket) = self.socket().filter(|_| self.bundled().is_none()) else {
+            return Vec::new();
+        };
         let exists = |name: &&str| self.unit(name).is_some_and(|unit| unit.exists());
         let names: Vec<&'static str> = match runtime_of(socket) {
             Some("docker") => {
@@ -94,11 +100,20 @@ impl Reading {
             .collect()
     }
 
+    /// The unit that runs the containers of pods.
+    pub(super) fn runtime(&self) -> Option<Part> {
+        self.runtimes().pop().or_else(|| Some(self.bundled()?.unit()))
+    }
+
+    pub(super) fn is_control_plane(&self) -> bool {
+        !self.static_pods().is_empty() || self.has_embedded_api_server()
+    }
+
     /// Those that kubeadm has set up here, also if their manifests are gone.
     pub(super) fn static_pods(&self) -> Vec<Part> {
         let signs =
             ["scheduler.conf", "controller-manager.conf"].map(|name| self.has(&format!("/etc/kubernetes/{name}")));
-        if !signs.contains(&true) {
+        if !signs.contains(&true) || self.bundled().is_some() {
             return Vec::new();
         }
         let is_local = |servers: Setting| servers.value == "https://127.0.0.1:2379";
@@ -205,13 +220,33 @@ impl Reading {
             "containerd" => ("--config", Some("/etc/containerd/config.toml")),
             "docker" => ("--config-file", Some("/etc/docker/daemon.json")),
             "crio" => ("--config", Some("/etc/crio/crio.conf")),
-            _ => ("--config", None),
+            name => ("--config", Bundle::of_unit(name).map(|bundle| bundle.settings)),
         };
         self.named_file(part, flag).or(default.map(str::to_owned))
     }
 
     pub(super) fn kubeconfig(&self, part: Part) -> Option<String> {
-        self.named_file(part, "--kubeconfig")
+        if self.bundled().is_none() {
+            return self.named_file(part, "--kubeconfig");
+        }
+        let inner: Part = if self.is_bundle(part) { KUBELET } else { part };
+        let (_, file) = Bundle::KUBECONFIGS
+            .into_iter()
+            .find(|(name, _)| *name == inner.name())?;
+        self.in_data(file)
+    }
+
+    /// That of the kubelet, also if no flag names it.
+    pub(super) fn kubelet_kubeconfig(&self) -> String {
+        self.kubeconfig(KUBELET).unwrap_or_else(|| KUBECONFIG.to_owned())
+    }
+
+    /// The server that an operator has chosen for a part. The kubeconfigs of an agent lead to a relay inside of its process.
+    pub(super) fn upstream(&self, part: Part) -> Option<Setting> {
+        match self.bundled() {
+            Some(_) if !self.has_embedded_api_server() => self.option("server"),
+            _ => self.server(part),
+        }
     }
 
     /// That in its kubeconfig, unless the file has several.
@@ -221,7 +256,11 @@ impl Reading {
         servers.next().filter(|_| servers.next().is_none())
     }
 
+    /// Those that an operator can change.
     pub(super) fn files(&self, part: Part) -> Vec<String> {
+        if self.is_bundle(part) {
+            return [self.start_files(part), self.bundle_documents()].concat();
+        }
         let named = self.configuration(part).into_iter().chain(self.kubeconfig(part));
         self.start_files(part).into_iter().chain(named).collect()
     }
@@ -233,6 +272,7 @@ impl Reading {
     /// A flag wins over the configuration.
     pub(super) fn kubelet_setting(&self, flag: &str, key: &str) -> Option<Setting> {
         self.setting(KUBELET, flag)
+            .or_else(|| self.option(flag.trim_start_matches('-')))
             .or_else(|| last(self.settings_in(self.configuration(KUBELET).as_slice()), key))
     }
 
@@ -241,6 +281,7 @@ impl Reading {
         let hostname: Option<String> = self.ask("kernel", "sys/kernel/hostname").map(str::to_owned);
         let chosen: Option<String> = self
             .setting(KUBELET, "--hostname-override")
+            .or_else(|| self.option("node-name"))
             .map(|setting| setting.value);
         Some(chosen.or(hostname)?.to_ascii_lowercase())
     }
@@ -279,7 +320,7 @@ impl Reading {
     }
 
     pub(super) fn process(&self, part: Part) -> Option<Process> {
-        match part {
+        match self.holder(part) {
             Part::Unit(name) => {
                 self.parse_process(self.ask("kernel", &format!("{}/stat", self.unit(name)?.get("MainPID")))?)
             }
@@ -294,8 +335,11 @@ impl Reading {
 
     /// The URLs at which it shows its health. For a pod, those that the kubelet asks.
     pub(super) fn probes(&self, part: Part) -> Vec<String> {
-        if part == KUBELET {
+        if part == self.kubelet() {
             return self.kubelet_probes();
+        }
+        if self.holder(part) != part {
+            return Vec::from_iter(self.inner_probe(part));
         }
         let pod: Value = if part.is_pod() {
             self.document(&part.manifest())
@@ -320,6 +364,24 @@ impl Reading {
         each.collect()
     }
 
+    /// That of a part inside of another process, which has no manifest.
+    fn inner_probe(&self, part: Part) -> Option<String> {
+        match part {
+            ETCD => Some(url("http", "127.0.0.1", "2381", "/health?exclude=NOSPACE")),
+            API_SERVER => Some(format!("{}/livez", self.server(KUBELET)?.value)),
+            _ => None,
+        }
+    }
+
+    /// Whether a port is one of this part. All units of a bundle have one program, and one that has just ended has no cgroup.
+    pub(super) fn has_opened(&self, part: Part, open: &Listener<'_>) -> bool {
+        if !self.is_bundle(part) {
+            return open.program == part.program();
+        }
+        self.ask("kernel", &format!("{}/cgroup", open.process))
+            .is_none_or(|groups| groups.is_empty() || groups.contains(&format!("/{}.service", part.name())))
+    }
+
     fn runs_with_its_files(&self, part: Part) -> bool {
         let is_older = |file: &String, age: i64| self.changed(file).is_none_or(|time| time < self.now() - age);
         self.process(part)
@@ -335,7 +397,7 @@ impl Reading {
         let public = ("https", value("--port", "port", "10250"));
         if self.ask("listeners", "").is_none() {
             // Without its open ports, the settings count if the process is newer than they are.
-            let is_known: bool = local.1 != "0" && self.runs_with_its_files(KUBELET);
+            let is_known: bool = local.1 != "0" && self.runs_with_its_files(self.kubelet());
             let host: String = value("--healthz-bind-address", "healthzBindAddress", "127.0.0.1");
             return Vec::from_iter(is_known.then(|| url("http", &host, &local.1, "/healthz")));
         }
@@ -343,7 +405,7 @@ impl Reading {
         let each = [local, public].into_iter().filter_map(|(scheme, port)| {
             let open = self
                 .listeners()
-                .find(|open| open.program == "kubelet" && open.port.to_string() == port)?;
+                .find(|open| open.port.to_string() == port && self.has_opened(self.kubelet(), open))?;
             let is_any: bool = ["*", "::", "0.0.0.0"].contains(&open.address);
             let host: &str = if is_any { "127.0.0.1" } else { open.address };
             Some(url(scheme, host, &port, "/healthz"))

@@ -69,7 +69,7 @@ pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Fault> {
 }
 
 pub(super) fn applies(own: &Reading, view: &View) -> bool {
-    view.depth == Depth::Proofs && !own.static_pods().is_empty()
+    view.depth == Depth::Proofs && own.is_control_plane()
 }
 
 pub(super) fn serving(own: &Reading) -> Serving {
@@ -94,6 +94,7 @@ fn get(own: &Reading, function: &'static str, request: &str) -> Result<Value, St
 }
 
 fn failure(own: &Reading, link: Link, part: Part, text: &str, why: &str) -> Fault {
+    let part: Part = own.holder(part);
     Fault {
         outlook: if has_new_process(own) {
             Outlook::Settles
@@ -105,6 +106,12 @@ fn failure(own: &Reading, link: Link, part: Part, text: &str, why: &str) -> Faul
     }
 }
 
+/// The kubeconfig of these requests.
+fn login(own: &Reading) -> String {
+    own.bundled()
+        .map_or(KUBECONFIG.to_owned(), |_| own.kubelet_kubeconfig())
+}
+
 fn own_address(own: &Reading) -> String {
     own.setting(API_SERVER, "--advertise-address")
         .map_or_else(|| own.main_address(), |setting| setting.value)
@@ -113,9 +120,10 @@ fn own_address(own: &Reading) -> String {
 fn readiness(own: &Reading, address: &str) -> Result<Value, String> {
     let port: Option<u16> = own
         .setting(API_SERVER, "--secure-port")
+        .or_else(|| own.option("https-listen-port"))
         .and_then(|setting| setting.value.parse().ok());
     let server: String = url("https", address, &port.unwrap_or(6443).to_string(), "");
-    get(own, "server", &format!("{server} /readyz {KUBECONFIG}"))
+    get(own, "server", &format!("{server} /readyz {}", login(own)))
 }
 
 fn ready(own: &Reading, _: &View) -> Option<Fault> {
@@ -126,7 +134,7 @@ fn ready(own: &Reading, _: &View) -> Option<Fault> {
 
 fn endpoint(own: &Reading, view: &View) -> Option<Fault> {
     let server: &String = view.endpoint.as_ref()?;
-    let why: String = get(own, "server", &format!("{server} /api {KUBECONFIG}")).err()?;
+    let why: String = get(own, "server", &format!("{server} /api {}", login(own))).err()?;
     let text: String = format!("its API server is ready, but the endpoint {server} does not answer");
     Some(Fault {
         id: ENDPOINT.to_owned(),
@@ -156,6 +164,10 @@ fn leaders(own: &Reading, _: &View) -> Option<Fault> {
         own.setting(*part, "--leader-elect")
             .is_none_or(|setting| setting.value != "false")
     };
+    // With SQLite, k3s holds no election.
+    if own.bundled().is_some() && !own.has_embedded_etcd() {
+        return None;
+    }
     let each = CONTROLLERS.into_iter().filter(elects).filter_map(|part| {
         let why: String = renewal(own, part).err()?;
         let text: String = format!("{part} does not work");
@@ -175,7 +187,7 @@ fn heartbeat(own: &Reading, _: &View) -> Option<Fault> {
 
 /// No repair of the control plane installs a CNI. The kubelet puts several reasons into brackets.
 fn ready_node(own: &Reading, _: &View) -> Option<Fault> {
-    let why: String = match get(own, "api", &format!("/api/v1/nodes/{} {KUBECONFIG}", node_name(own))) {
+    let why: String = match get(own, "api", &format!("/api/v1/nodes/{} {}", node_name(own), login(own))) {
         Ok(node) => {
             let ready: &Value = condition(&node, "Ready").unwrap_or(&Value::Null);
             let message: &str = ready["message"].as_str().unwrap_or("it has no such condition");

@@ -85,8 +85,10 @@ ask_disk() {
 
 ask_largest() { within 2 stdbuf -oL find "$1" -xdev -name "*$newline*" -prune -o -type f -size +8M -printf '%k %p\n' | sort -rn | head -n 2; }
 
-# Usage texts, stack traces and informational lines would push the error out of a bounded end.
-log_end() { sed -E '/(^|[ "])goroutine [0-9]+ \[/,$d; /(^|[ "])I[0-9]{4} |\[INFO\]|level=info|"level":"info"|^ *(-., )?--/d' | tail -n 400 | cut -c 1-900 | hide; }
+# Usage texts, stack traces and informational lines would push the error out of a bounded end. k3s logs the reason of a wait
+# as information.
+log_end() { sed -E '/(^|[ "])goroutine [0-9]+ \[/,$d; /level=info msg="(Waiting to retrieve|Failed to test)/b
+	/(^|[ "])I[0-9]{4} |\[INFO\]|level=info|"level":"info"|^ *(-., )?--/d' | tail -n 400 | cut -c 1-900 | hide; }
 
 ask_journal() { # unit, and seconds since 1970
 	journalctl -q -b -n 0 || return
@@ -105,6 +107,7 @@ latest_log() {
 	echo "${log%% *}" && head -n 1 "${log#* }" | hide && tail -n 3000 "${log#* }" | log_end
 }
 
+ask_tail() { tail -n 200 -- "$1" | log_end; }
 ask_log() { latest_log /var/log/pods/*_"$1"-*_????????????????????????????????/*/*.log; } # static pod
 ask_container() { latest_log /var/log/pods/*_"${1% *}"/"${1#* }"/*.log; }                  # UID of a pod, and container
 

@@ -7,6 +7,7 @@ use super::{causes::disk::unused_images, gather::read};
 use crate::{
     Error, Result,
     images::{Image, amount},
+    installer::Bundle,
     machine::DISABLE_FSTAB_SWAP,
     maintenance::Permit,
     ssh::{Host, Script},
@@ -129,6 +130,7 @@ impl Repair {
     /// The node cannot be reached, or a command fails there.
     pub async fn apply(&self, permit: Permit<'_>, host: &Host, bootstrap: Option<&Bootstrap>) -> Result<()> {
         let (function, argument): (&str, String) = match self {
+            Self::Start(unit) | Self::Restart(unit) if Bundle::of_unit(unit).is_some() => ("queue_unit", unit.clone()),
             Self::Start(unit) | Self::Restart(unit) => ("start_unit", unit.clone()),
             Self::Enable(unit) => ("enable_unit", unit.clone()),
             Self::Resume(_, process) => ("resume", process.to_string()),

@@ -1,6 +1,8 @@
 # Repairs a node. The input has a function and its argument. Each function can run again after it was interrupted.
 
 enable_unit() { systemctl enable "$1"; }
+# For a unit whose start ends only when other nodes have started too.
+queue_unit() { start_unit "$1" --no-block; }
 resume() { kill -CONT "$1"; }
 swap_off() { swapoff -a; }
 

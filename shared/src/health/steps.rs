@@ -74,7 +74,7 @@ pub fn is_plain(text: &str) -> bool {
 
 /// The command, and what makes the part use its result. A new kubelet starts a static pod without a pause.
 pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
-    let unit: &str = match case.part {
+    let unit: &str = match case.own.holder(case.part) {
         Part::Unit(name) => name,
         Part::Pod(_)
             if line.contains(&format!("{};", case.part.manifest())) || line.ends_with(&case.part.manifest()) =>
@@ -89,7 +89,7 @@ pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
             return on_node(&case.own.node, &line);
         }
     };
-    let has_limit: bool = unit != "kubelet";
+    let has_limit: bool = unit != case.own.kubelet().name();
     let reset: String = if has_limit {
         format!("systemctl reset-failed {unit}.\\*; ")
     } else {

@@ -124,6 +124,9 @@ impl Reading {
     }
 
     pub(super) fn allows_swap(&self) -> bool {
+        if self.bundled().is_some() {
+            return true;
+        }
         // A script of the site can add the flags.
         let setting: Option<Setting> = self.kubelet_setting("--fail-swap-on", "failSwapOn").or_else(|| {
             self.configuration(KUBELET)

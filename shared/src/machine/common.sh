@@ -29,10 +29,10 @@ with_words() {
 }
 
 # The next reading shows why a unit does not start. The diagnosis has judged its files, so systemd has to use them.
-start_unit() {
+start_unit() { # unit, and flags of systemctl
 	! systemctl show -p NeedDaemonReload "$1" | grep -q =yes || systemctl daemon-reload || :
 	systemctl reset-failed "$1.*" || :
-	timeout 60 systemctl restart "$1" || :
+	timeout 60 systemctl restart "$@" || :
 }
 
 # saver iptables nft: the program that prints all rules of a back end. Where only one is installed, its name is shorter.

@@ -4,6 +4,7 @@ use k8s_openapi::api::core::v1::{Node, Pod};
 use serde_json::{Value, json};
 
 use super::Role;
+use crate::installer::Bundle;
 
 /// The run that has created an object.
 pub const RUN: &str = "kubectl-upkeep/run";
@@ -47,6 +48,13 @@ pub fn trusted_image(pods: &[Pod]) -> Option<String> {
     privileged
         .filter_map(|container| container.image.clone())
         .min_by_key(|image| !image.contains("kube-proxy"))
+}
+
+/// The pause image of k3s, which runs no such pod.
+pub fn bundled_image(node: &Node) -> Option<String> {
+    let images = node.status.iter().flat_map(|status| status.images.iter().flatten());
+    let mut names = images.flat_map(|image| image.names.iter().flatten());
+    names.find(|name| name.starts_with(Bundle::PAUSE)).cloned()
 }
 
 pub fn pod(node: &Node, role: Role, image: &str, run: &str, seconds: u64) -> Value {

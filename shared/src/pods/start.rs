@@ -68,6 +68,10 @@ impl NodePods {
     /// Without this dry run, only the controller of the Job would see a denial.
     async fn admitted(&self, node: &str, role: Role, lifetime: Duration) -> Result<Value> {
         let (node, image) = futures::try_join!(self.node(node), self.image(node))?;
+        let image: String = image.or_else(|| manifest::bundled_image(&node)).ok_or_else(|| {
+            Error::failed("it runs no privileged pod of kube-system, whose image a temporary pod could use")
+                .hint(OTHER_IMAGE)
+        })?;
         let pod: Value = manifest::pod(&node, role, &image, &self.run, lifetime.as_secs());
         let trial = PostParams {
             dry_run: true,
@@ -91,18 +95,17 @@ impl NodePods {
             .ok_or_else(|| Error::failed("its Node does not exist"))
     }
 
-    async fn image(&self, node: &str) -> Result<String> {
+    async fn image(&self, node: &str) -> Result<Option<String>> {
         if let Some(image) = &self.image {
-            return Ok(image.clone());
+            return Ok(Some(image.clone()));
         }
         let params = ListParams::default().fields(&format!("spec.nodeName={node}"));
         let found = Api::namespaced(self.connection.client.clone(), SYSTEM)
             .list(&params)
             .await;
-        manifest::trusted_image(&found.map_err(|error| self.explain(&error))?.items).ok_or_else(|| {
-            Error::failed("it runs no privileged pod of kube-system, whose image a temporary pod could use")
-                .hint(OTHER_IMAGE)
-        })
+        Ok(manifest::trusted_image(
+            &found.map_err(|error| self.explain(&error))?.items,
+        ))
     }
 
     async fn wait(&self, job: &str, state: &mut String) -> Result<Pod> {

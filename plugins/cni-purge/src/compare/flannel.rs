@@ -13,8 +13,9 @@ use upkeep::{
 use super::{
     Node, Scene,
     routes::{MOST, gateway, neighbour_fault, problem, route_fault, shown, tunnel_fault},
+    runner::Runner,
     scene::{has_address, pod_cidr},
-    steps::{restart, set_up},
+    steps::set_up,
 };
 use crate::{
     decide::doctor::used,
@@ -61,7 +62,7 @@ impl<'a> Lease<'a> {
 
 /// Its tunnel, its file for the plugin, and its backend.
 pub fn own(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
-    let (agent, lease) = (scene.only_cni(node, Component::Flannel)?, Lease::of(node.object?)?);
+    let (agent, lease) = (scene.flannel(node)?, Lease::of(node.object?)?);
     let other_mac = |name: &String| {
         let (real, announced) = (node.host.macs.get(&format!("{name}/address"))?, lease.mac.as_ref()?);
         (real != announced).then(|| format!("{name} has the MAC address {real}, but other nodes send to {announced}"))
@@ -133,14 +134,14 @@ fn old_backend(scene: &Scene<'_>, node: &Node<'_>, lease: &Lease<'_>) -> Option<
 }
 
 /// A restart would also switch this one node to a new backend.
-fn by_restart(scene: &Scene<'_>, node: &Node<'_>, agent: &Pod, text: String) -> Problem {
+fn by_restart(scene: &Scene<'_>, node: &Node<'_>, agent: Runner<'_>, text: String) -> Problem {
     match node
         .object
         .and_then(Lease::of)
         .and_then(|lease| old_backend(scene, node, &lease))
     {
         Some(switch) => problem(node, text).hint(switch.hint),
-        None => problem(node, text).by_restart(scene, agent),
+        None => agent.repairing(scene, problem(node, text)),
     }
 }
 
@@ -149,9 +150,9 @@ fn unencrypted(backend: &str) -> &'static str {
 }
 
 pub fn peers(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
-    let (agent, own) = (scene.only_cni(node, Component::Flannel)?, Lease::of(node.object?)?);
+    let (agent, own) = (scene.flannel(node)?, Lease::of(node.object?)?);
     let leases = scene
-        .peers(node, Component::Flannel)
+        .flannel_peers(node)
         .filter_map(|peer| Some((&peer.name, Lease::of(peer)?)));
     let same = leases.filter(|(_, lease)| lease.backend == own.backend);
     Some(
@@ -161,7 +162,7 @@ pub fn peers(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
     )
 }
 
-fn way(scene: &Scene<'_>, node: &Node<'_>, agent: &Pod, peer: &str, lease: &Lease<'_>) -> Option<Problem> {
+fn way(scene: &Scene<'_>, node: &Node<'_>, agent: Runner<'_>, peer: &str, lease: &Lease<'_>) -> Option<Problem> {
     let route: Option<&Route> = node.route(lease.cidr.network());
     let is_tunnel = |route: &Route| lease.tunnel.is_some() && route.device == lease.tunnel;
     let is_other_tunnel =
@@ -184,7 +185,7 @@ fn way(scene: &Scene<'_>, node: &Node<'_>, agent: &Pod, peer: &str, lease: &Leas
 }
 
 /// Flannel deletes nothing of an earlier backend.
-fn leftover(node: &Node<'_>, agent: &Pod, route: &Route, lease: &Lease<'_>) -> Option<Problem> {
+fn leftover(node: &Node<'_>, agent: Runner<'_>, route: &Route, lease: &Lease<'_>) -> Option<Problem> {
     let device: &str = route.device.as_ref()?;
     let text: String = format!(
         "the backend of Flannel is {}, but routes still lead through {device}{}",
@@ -201,12 +202,16 @@ fn leftover(node: &Node<'_>, agent: &Pod, route: &Route, lease: &Lease<'_>) -> O
         true => command("ip link del", [device]),
         false => command("ip route del", shown(route).split(' ')),
     };
-    Some(problem(node, text).hint(format!("{}; then {}", on_node(node.name, &line), restart(agent))))
+    Some(problem(node, text).hint(format!(
+        "{}; then {}",
+        on_node(node.name, &line),
+        agent.restart(node.name)
+    )))
 }
 
 /// The plugin creates the bridge, so a restart of the agent does not restore it.
 pub fn bridge(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
-    scene.only_cni(node, Component::Flannel)?;
+    scene.flannel(node)?;
     used(node.local)
         .find(|plugin| plugin.kind == "flannel")
         .filter(|plugin| !plugin.raw.contains("bridge") && plugin.raw.matches("\"type\"").count() == 1)?;

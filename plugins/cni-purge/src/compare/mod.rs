@@ -17,6 +17,7 @@ pub mod leads;
 mod pods;
 mod routes;
 mod rules;
+mod runner;
 mod runtime;
 mod scene;
 mod services;

@@ -73,9 +73,8 @@ impl<'a> Scene<'a> {
         let agents = self
             .pods_on(node.name)
             .filter(|pod| pod.component.is_some_and(Component::is_agent) && !pod.id.name.contains("multus"));
-        let is_read: bool = node.local.has_all_links() && node.local.has_all_ipv4_routes() && !node.routes.is_empty();
         self.working(node.name, component)
-            .filter(|_| is_read && agents.count() == 1)
+            .filter(|_| node.has_all_facts() && agents.count() == 1)
     }
 
     pub(super) fn daemon_set(&self, pod: &Pod) -> Option<&'a Agent> {
@@ -111,6 +110,11 @@ impl<'a> Scene<'a> {
 }
 
 impl<'a> Node<'a> {
+    /// Whether its interfaces and routes are read.
+    pub fn has_all_facts(&self) -> bool {
+        self.local.has_all_links() && self.local.has_all_ipv4_routes() && !self.routes.is_empty()
+    }
+
     pub fn link(&self, name: &str) -> Option<&'a Link> {
         self.local.links.iter().find(|link| link.name == name)
     }

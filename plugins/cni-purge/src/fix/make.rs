@@ -131,7 +131,7 @@ impl Fixer<'_> {
             if matches!(confirmed.remedy, Remedy::Fix(Fix::OnNode { .. }) | Remedy::Kernel(_)) && !has_waiting_pods {
                 return Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why));
             }
-            if matches!(confirmed.remedy, Remedy::Fix(Fix::Restart(_)))
+            if matches!(confirmed.remedy, Remedy::Fix(Fix::Restart(_)) | Remedy::RestartUnit(_))
                 && !confirmed.problems.is_empty()
                 && began.elapsed() > SETTLING
             {
@@ -170,6 +170,13 @@ impl Fixer<'_> {
                 for node in agent.unready.iter().map(|pod| &pod.node).chain(&agent.ready_on) {
                     changer.stop(agent, node).await?;
                     changer.await_ready(agent, node).await?;
+                }
+            }
+            Remedy::RestartUnit(unit) => {
+                let restart = upkeep::health::Repair::Restart((*unit).to_owned());
+                for node in &repair.nodes {
+                    changer.permit.step().await?;
+                    restart.apply(changer.permit, &access.reach(node)?, None).await?;
                 }
             }
             Remedy::Evict(pods) => {

@@ -60,6 +60,13 @@ impl Changer<'_> {
                     self.denied(needed.collect()).await?,
                 )
             }
+            Remedy::RestartUnit(unit) => (
+                format!("restart {unit} there, so that it sets the node up again; containers keep running"),
+                self.cli
+                    .via
+                    .is_pod()
+                    .then(|| "that cuts off the kubelet, so connect by SSH".to_owned()),
+            ),
             Remedy::Fix(Fix::OnNode { text, .. }) => (text.clone(), None),
             Remedy::Fix(Fix::Restart(agent)) => {
                 rights.push(right("delete", "", "pods", Some(&agent.namespace)));

@@ -173,7 +173,7 @@ impl<'a> Network<'a> {
             cause(
                 node,
                 format!("it has no route to the pods of node {}", other.name),
-                "read the log of the CNI's pod on both nodes",
+                "read the log of the CNI on both nodes",
             )
             .about(Topic::LostPackets)
         })

@@ -47,9 +47,19 @@ pods() {
 settings() {
 	find_socket
 	section dnsflag '' "$(kubelet_flag cluster-dns)"
-	section dns '' "$(sed -n '/^clusterDNS:/,/^[a-z]/p' "$(kubelet_flag config /dev/null)" "$(kubelet_flag config-dir /dev/null)"/*.conf)"
+	set -- "$(kubelet_flag config /dev/null)" "$(kubelet_flag config-dir /dev/null)"/*.conf
 	# This unit runs the CNI plugins, which inherit its variables.
-	case $socket in *dockershim*) unit=kubelet ;; *cri-dockerd*) unit=cri-docker ;; *crio*) unit=crio ;; *) unit=containerd ;; esac
+	case $socket in
+	/run/k3s/*)
+		set -- "$@" /var/lib/rancher/*/agent/etc/kubelet.conf.d/*.conf
+		for unit in k3s rke2-server rke2-agent k3s-agent; do ! systemctl -q is-active $unit || break; done
+		;;
+	*dockershim*) unit=kubelet ;;
+	*cri-dockerd*) unit=cri-docker ;;
+	*crio*) unit=crio ;;
+	*) unit=containerd ;;
+	esac
+	section dns '' "$(sed -n '/^clusterDNS:/,/^[a-z]/p' "$@")"
 	pid=$(systemctl show -p MainPID $unit)
 	section proxy $unit "$(tr '\0' '\n' <"/proc/${pid#*=}/environ" | sed -nE 's/=.*@/=/; /^(https|no)_proxy=/Ip')"
 }

@@ -30,7 +30,7 @@ impl Examination<'_> {
         view.depth = depth;
         if matches!(self, Self::ProofsOr(_)) {
             let diagnosis: Diagnosis = decide(facts);
-            if diagnosis.margin.has_quorum() {
+            if diagnosis.margin.has_quorum() || facts.lacks_etcd() {
                 (view.depth, view.other_servers) = (Depth::Proofs, unread_servers(facts, &diagnosis));
             }
         }

@@ -152,8 +152,11 @@ impl Nodes {
 
     /// Adds this machine if it is a control plane node of the cluster in the kubeconfig, or if there is no kubeconfig.
     async fn add_this_node(&self) {
-        const BELONGS: Script =
-            Script::clean(r#"cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF "server: $(cat)" ./*.conf"#).reading();
+        const BELONGS: Script = Script::clean(
+            r#"server="server: $(cat)"; ! grep -qsF "$server" /etc/rancher/k3s/k3s.yaml || exit 0
+cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF "$server" ./*.conf"#,
+        )
+        .reading();
         let server: &str = self
             .server()
             .unwrap_or_default()

@@ -20,6 +20,8 @@ use crate::{
     render::operation as render,
 };
 
+const ADMIN: &str = "/etc/kubernetes/admin.conf";
+
 impl Runner<'_> {
     /// Returns whether one is missing now.
     pub(super) fn note_working(&mut self) -> bool {
@@ -73,11 +75,11 @@ impl Runner<'_> {
             self.show_findings();
         }
         self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));
-        if has_failed {
+        if has_failed && !self.look.facts.lacks_etcd() {
             Err(rest
                 .reworded(|_| "etcd has problems that this command does not repair".to_owned())
                 .hint("follow the hints above"))
-        } else if !rest.causes().is_empty() {
+        } else if has_failed || !rest.causes().is_empty() {
             Err(rest)
         } else if self.operation.is_recovery() {
             self.verify_access().await
@@ -187,10 +189,14 @@ impl Runner<'_> {
             }
             self.ui.warning(&escape(&text));
         }
+        let admin: &str = cluster
+            .layout
+            .distribution()
+            .map_or(ADMIN, |bundle| bundle.admin_kubeconfig);
         let Some(connection) = self.access.reconnect(self.ui).await else {
-            self.ui.note(
-                "you have no kubeconfig; on these nodes, as root: 'export KUBECONFIG=/etc/kubernetes/admin.conf'",
-            );
+            self.ui.note(&format!(
+                "you have no kubeconfig; on these nodes, as root: 'export KUBECONFIG={admin}'"
+            ));
             return Ok(());
         };
         // A load balancer needs a moment.
@@ -219,9 +225,10 @@ impl Runner<'_> {
             } else {
                 "the API server rejects your kubeconfig"
             };
-            let line: String = renewal(host, connection.user.as_deref().unwrap_or_default());
+            let line: String = renewal(host, admin, connection.user.as_deref().unwrap_or_default());
+            let name: &str = admin.rsplit('/').next().unwrap_or_default();
             self.ui
-                .warning(&format!("{why}; this gives your user the certificate of admin.conf:"));
+                .warning(&format!("{why}; this gives your user the certificate of {name}:"));
             self.ui.status(&format!("  {line}"));
             self.plan.notes.push(format!("{why}: {line}"));
         }
@@ -230,8 +237,8 @@ impl Runner<'_> {
 }
 
 /// It keeps the server and the other contexts of the kubeconfig.
-fn renewal(host: &Host, user: &str) -> String {
-    let read: String = host.by_hand("grep client-$part-data /etc/kubernetes/admin.conf");
+fn renewal(host: &Host, admin: &str, user: &str) -> String {
+    let read: String = host.by_hand(&format!("grep client-$part-data {admin}"));
     let set: String = format!(
         "kubectl config set-credentials {}",
         command(

@@ -22,8 +22,8 @@ pub enum Owner {
 
 impl Owner {
     pub fn of(facts: &Facts, rows: &[Row]) -> Option<Self> {
-        if let Some(program) = facts.layout().distribution() {
-            return Some(Self::Distribution(program));
+        if let Some(bundle) = facts.layout().distribution() {
+            return Some(Self::Distribution(bundle.program));
         }
         let nodes = || {
             facts
@@ -96,12 +96,9 @@ impl Owner {
 
 /// How to get new certificates.
 pub fn certificates(layout: Layout) -> String {
-    match (layout.distribution(), layout.installer()) {
-        (Some(program), Some(installer)) => format!(
-            "on that node, as root: 'systemctl stop {0}; {program} certificate rotate --service etcd; systemctl start {0}'",
-            installer.unit
-        ),
-        _ => {
+    match layout.distribution() {
+        Some(bundle) => format!("on that node, as root: '{}'", bundle.renewal(Some("etcd"))),
+        None => {
             let hint: &str = "issue a new certificate with the tool that installed etcd";
             by_playbook(layout, Job::RenewEtcd).map_or_else(|| hint.to_owned(), |how| format!("{hint}; {how}"))
         }
@@ -138,16 +135,6 @@ pub fn restore(layout: Layout, name: &str, peer_url: &str, data: Option<&str>) -
         return vec!["to restore, follow the guide of the tool that installed etcd, or https://etcd.io/docs/v3.6/op-guide/recovery/".to_owned()];
     };
     let (unit, name, peer_url) = (installer.unit, quoted(name), quoted(peer_url));
-    if let Some(program) = layout.distribution() {
-        let folder = format!("/var/lib/rancher/{program}/server/db");
-        return vec![
-            format!("1. on all servers: '{program}-killall.sh'"),
-            format!(
-                "2. on the node of {name}: '{program} server --cluster-reset; systemctl start {unit}'; for a snapshot, add --cluster-reset-restore-path=FILE"
-            ),
-            format!("3. on the other servers: 'mv -T {folder} {folder}.old && systemctl start {unit}'"),
-        ];
-    }
     let data = quoted(data.unwrap_or("/var/lib/etcd"));
     let by_hand: [String; 3] = [
         format!("1. on all members: 'systemctl stop {unit} && mv -T {data} {data}.old'"),

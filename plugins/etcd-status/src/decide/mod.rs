@@ -23,6 +23,7 @@ pub use self::{
     finding::{Finding, Level},
     forged::remove_forged,
     next::{own_command, rejoin_command, ssh_command},
+    platform::without_etcd,
     rows::{Alarms, OtherEndpoint, Row, State, host, is_disputed, is_loopback, is_plain, reveal_alarms},
     unchecked::Unchecked,
     verdict::Verdict,
@@ -66,7 +67,13 @@ impl Diagnosis {
     pub fn summary(&self) -> String {
         let margin = self.margin;
         if margin.voters == 0 {
-            return "cannot query any member".to_owned();
+            // Only a cluster without etcd has another verdict.
+            let text: &str = match self.verdict {
+                Verdict::Ok => "k3s answers, and uses no etcd",
+                Verdict::Lost => "k3s does not run, and uses no etcd",
+                _ => "cannot query any member",
+            };
+            return text.to_owned();
         }
         if self.verdict == Verdict::Unknown {
             let answering = self.rows.iter().filter(|row| row.state.works()).count();

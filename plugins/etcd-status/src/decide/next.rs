@@ -57,7 +57,7 @@ impl Diagnosis {
         let has = |ids: &[&str]| problems().any(|finding| ids.contains(&finding.id));
         let has_alarm = |alarm: Alarm| self.alarms.iter().any(|(_, active)| *active == alarm);
         let can_repair_nodes =
-            matches!(facts.layout(), Layout::Kubeadm | Layout::Systemd) && !facts.machines.is_empty();
+            matches!(facts.layout(), Layout::Kubeadm | Layout::Systemd | Layout::K3s) && !facts.machines.is_empty();
         let word = match self.verdict {
             Verdict::Split => return None,
             _ if has_alarm(Alarm::Corrupt) || has(&["H1"]) => return None,

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use upkeep::ui::command;
+use upkeep::{installer::K3S, ui::command};
 
-use super::rows::endpoints;
-use crate::facts::Kubernetes;
+use super::{rows::endpoints, ssh_command};
+use crate::facts::{ETCD_ROLE, Kubernetes, Layout};
 
 /// The command that queries members directly. Only the operator knows the files.
 pub fn direct<'a>(urls: impl IntoIterator<Item = &'a str>) -> String {
@@ -24,19 +24,13 @@ pub fn without_pods(kubernetes: &Kubernetes) -> (String, String) {
             return managed(provider);
         }
     }
-    if version.contains("+k3s") {
-        return match label("node-role.kubernetes.io/etcd") {
+    if kubernetes.distribution() == Some(Layout::K3s) {
+        return match label(ETCD_ROLE) {
             true => (
-                "k3s runs etcd inside its own process, not in a pod".to_owned(),
-                "on a k3s server node, as root: 'kubectl etcd-status --endpoints=https://127.0.0.1:2379 \
-                 --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt \
-                 --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key'"
-                    .to_owned(),
+                "k3s runs etcd inside its own process, which only its nodes can query".to_owned(),
+                format!("run '{}'", ssh_command(&[])),
             ),
-            false => (
-                "this k3s cluster has no etcd: it uses SQLite or an external database".to_owned(),
-                "check and back up that database instead".to_owned(),
-            ),
+            false => without_etcd(),
         };
     }
     if image("Talos") {
@@ -82,6 +76,17 @@ pub fn without_pods(kubernetes: &Kubernetes) -> (String, String) {
     (
         "there is no etcd pod in kube-system".to_owned(),
         format!("query the members directly: {}", direct([])),
+    )
+}
+
+/// The same for a k3s with another database.
+pub fn without_etcd() -> (String, String) {
+    (
+        "this k3s cluster has no etcd: it uses SQLite or an external database".to_owned(),
+        format!(
+            "for a backup of SQLite, copy {0}/server/db and {0}/server/token",
+            K3S.data
+        ),
     )
 }
 

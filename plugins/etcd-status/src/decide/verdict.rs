@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Serialize, Serializer};
 
 use super::{Row, clusters::Cluster, rows::Rows};
-use crate::facts::Facts;
+use crate::facts::{Facts, control_plane::ControlPlane};
 
 /// The health of the whole cluster, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,6 +57,9 @@ impl Serialize for Verdict {
 
 /// Decides. A cluster that could not be queried is unknown, never without quorum.
 pub fn verdict(facts: &Facts, clusters: &[Cluster], rows: &Rows) -> Verdict {
+    if facts.lacks_etcd() {
+        return of_servers(facts);
+    }
     if clusters.iter().filter(|cluster| !cluster.leaders.is_empty()).count() > 1 {
         return Verdict::Split;
     }
@@ -80,5 +83,21 @@ pub fn verdict(facts: &Facts, clusters: &[Cluster], rows: &Rows) -> Verdict {
         (_, 0) if rows.voters().any(Row::is_unseen) => Verdict::Unknown,
         (_, 0) => Verdict::AtRisk,
         _ => Verdict::Ok,
+    }
+}
+
+/// Without etcd, the database is as healthy as the servers that use it.
+fn of_servers(facts: &Facts) -> Verdict {
+    let healths = || {
+        let locals = facts.machines.iter().map(|machine| machine.local.as_ref().ok());
+        locals.map(|local| local.map(|local| &local.control_plane))
+    };
+    let is_down = |plane: &ControlPlane| !plane.health.stopped.is_empty();
+    if !facts.machines.is_empty() && healths().all(|plane| plane.is_some_and(is_down)) {
+        Verdict::Lost
+    } else if facts.kubernetes.is_some() || healths().flatten().any(ControlPlane::serves) {
+        Verdict::Ok
+    } else {
+        Verdict::Unknown
     }
 }

@@ -221,13 +221,13 @@ impl Local {
         }
     }
 
-    /// Whether kubeadm has made it a control plane node. One of its files can be lost.
+    /// Whether kubeadm or k3s has made it a control plane node. One of its files can be lost.
     pub(crate) fn is_control_plane(&self) -> bool {
         let files = [KUBELET, "scheduler.conf", "controller-manager.conf"];
         let present = files
             .iter()
             .filter(|file| self.control_plane.written.contains_key(*file));
-        self.installer.distribution().is_none() && present.count() >= 2
+        self.is_k3s() || (self.installer.distribution().is_none() && present.count() >= 2)
     }
 
     /// Whether L1 or M12 says why etcd does not run.

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Sample;
+use super::{Layout, Sample};
 
 /// k3s and RKE2 run etcd on the nodes with this label.
 pub const ETCD_ROLE: &str = "node-role.kubernetes.io/etcd";
@@ -77,6 +77,18 @@ pub struct Node {
 }
 
 impl Kubernetes {
+    /// k3s or RKE2.
+    pub(crate) fn distribution(&self) -> Option<Layout> {
+        Layout::of_version(self.version.as_deref()?)
+    }
+
+    /// Whether it is a k3s whose servers have no etcd.
+    pub(crate) fn lacks_etcd(&self) -> bool {
+        let has_only_others =
+            |nodes: &Vec<Node>| !nodes.is_empty() && nodes.iter().all(|node| !node.labels.contains(ETCD_ROLE));
+        self.distribution() == Some(Layout::K3s) && self.control_planes.as_ref().is_ok_and(has_only_others)
+    }
+
     /// The nodes that should run a member, with their addresses for SSH. Without pods of etcd, these are the nodes that
     /// have its label, or an address in `--etcd-servers`.
     ///
@@ -94,7 +106,7 @@ impl Kubernetes {
         };
         let has_member = |node: &&Node| match has_roles {
             true => node.labels.contains(ETCD_ROLE),
-            false => !self.pods.is_empty() || node.addresses.iter().any(is_server),
+            false => self.lacks_etcd() || !self.pods.is_empty() || node.addresses.iter().any(is_server),
         };
         let by_pod = self.pods.iter().filter(|pod| !self.is_worker(&pod.node));
         let by_pod = by_pod.map(|pod| (&pod.node, &pod.ip));

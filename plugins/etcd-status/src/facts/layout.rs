@@ -1,9 +1,9 @@
 //! How etcd was installed, and where each installer keeps its files.
 
 use serde::Serialize;
-use upkeep::installer::ETCD_SERVICE;
+use upkeep::installer::{Bundle, ETCD_SERVICE, K3S, RKE2};
 
-use super::{Facts, Sample};
+use super::{Facts, Kubernetes, Local, Sample};
 
 /// How etcd was installed. If the signs differ, the first one counts: Kubespray also runs kubeadm.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -49,16 +49,16 @@ pub const INSTALLERS: [Installer; 3] = [
     Installer {
         layout: Layout::Rke2,
         mark: "/rke2/server/",
-        config: "/var/lib/rancher/rke2/server/db/etcd/config",
-        settings: "/etc/rancher/rke2/config.yaml",
-        unit: "rke2-server",
+        config: RKE2.etcd_settings,
+        settings: RKE2.settings,
+        unit: RKE2.server_unit,
     },
     Installer {
         layout: Layout::K3s,
         mark: "/k3s/server/",
-        config: "/var/lib/rancher/k3s/server/db/etcd/config",
-        settings: "/etc/rancher/k3s/config.yaml",
-        unit: "k3s",
+        config: K3S.etcd_settings,
+        settings: K3S.settings,
+        unit: K3S.server_unit,
     },
     Installer {
         layout: Layout::Systemd,
@@ -84,13 +84,21 @@ impl Layout {
         INSTALLERS.iter().find(|installer| installer.layout == self)
     }
 
-    /// The program of a distribution that manages the members itself.
-    pub(crate) fn distribution(self) -> Option<&'static str> {
+    /// A distribution that manages the members itself.
+    pub(crate) fn distribution(self) -> Option<&'static Bundle> {
         match self {
-            Self::K3s => Some("k3s"),
-            Self::Rke2 => Some("rke2"),
+            Self::K3s => Some(&K3S),
+            Self::Rke2 => Some(&RKE2),
             _ => None,
         }
+    }
+
+    /// By the version of an API server.
+    pub(crate) fn of_version(version: &str) -> Option<Self> {
+        let named: &Bundle = Bundle::of_version(version)?;
+        [Self::K3s, Self::Rke2]
+            .into_iter()
+            .find(|layout| layout.distribution() == Some(named))
     }
 }
 
@@ -109,6 +117,14 @@ impl Facts {
                 .any(|local| local.uses_other_etcd())
     }
 
+    /// Whether k3s stores the cluster in SQLite or in an external database. Its nodes show that, or else their labels.
+    pub(crate) fn lacks_etcd(&self) -> bool {
+        let locals: Vec<&Local> = self.machines.iter().flat_map(|machine| &machine.local).collect();
+        let by_labels: Option<bool> = self.kubernetes.as_ref().map(Kubernetes::lacks_etcd);
+        let by_nodes = || !locals.is_empty() && locals.iter().all(|local| local.lacks_etcd());
+        self.samples.is_empty() && by_labels.unwrap_or_else(by_nodes)
+    }
+
     /// How etcd was installed.
     pub fn layout(&self) -> Layout {
         let mut signs: Vec<Layout> = vec![self.credentials.layout];
@@ -117,9 +133,7 @@ impl Facts {
         let locals = self.machines.iter().filter_map(|machine| machine.local.as_ref().ok());
         signs.extend(locals.map(|local| local.layout()));
         if let Some(kubernetes) = &self.kubernetes {
-            let version = kubernetes.version.as_deref().unwrap_or_default();
-            signs.extend(version.contains("+k3s").then_some(Layout::K3s));
-            signs.extend(version.contains("+rke2").then_some(Layout::Rke2));
+            signs.extend(kubernetes.distribution());
             let pods = kubernetes.pods.iter().filter(|pod| !kubernetes.is_worker(&pod.node));
             signs.extend(pods.map(|pod| pod.layout));
             if kubernetes.pods.is_empty() && !kubernetes.etcd_servers.is_empty() {

@@ -159,6 +159,16 @@ impl Local {
         self.pod.as_ref().map_or(by_files, |pod| pod.layout.min(by_files))
     }
 
+    /// Whether it is a server of k3s, which the diagnosis examines.
+    pub(crate) fn is_k3s(&self) -> bool {
+        self.is_root && self.layout() == Layout::K3s
+    }
+
+    /// Whether it is such a server with another database.
+    pub(crate) fn lacks_etcd(&self) -> bool {
+        self.is_k3s() && self.pod.is_none()
+    }
+
     /// Whether its API server names an etcd that is no static pod of this node.
     pub(crate) fn uses_other_etcd(&self) -> bool {
         self.manifests.is_empty()
@@ -209,7 +219,7 @@ impl Local {
 
     /// Whether etcd certainly does not run.
     pub fn is_stopped(&self) -> bool {
-        self.is_root && !self.is_running
+        self.is_root && !self.is_running && !self.lacks_etcd()
     }
 
     /// The manifest from which the kubelet starts etcd.

@@ -9,7 +9,7 @@ use upkeep_etcd::{Id, Member, Version, metrics::Alarm, quorum::Margin};
 use super::refusal;
 use crate::{
     advisories,
-    decide::{Diagnosis, Level, Row, State, Verdict, advice::Owner, host, own_command},
+    decide::{Diagnosis, Level, Row, State, Verdict, advice::Owner, host, own_command, without_etcd},
     facts::{Databases, Facts, Layout, Local, MANIFESTS, Manifest, Spares, flag},
 };
 
@@ -35,6 +35,7 @@ pub struct Cluster {
     pub has_list: bool,
     pub is_lost: bool,
     pub is_stacked: bool,
+    pub lacks_etcd: bool,
     /// Of the API server. Only read for the removal of a member.
     pub clients: Clients,
     /// Only read for a recovery without a quorum.
@@ -135,6 +136,7 @@ impl Cluster {
             owner: Owner::of(facts, &diagnosis.rows),
             has_list: facts.samples.iter().any(|sample| sample.local_list().is_some()),
             is_stacked: facts.is_stacked(),
+            lacks_etcd: facts.lacks_etcd(),
             clients: Clients::default(),
             databases: Databases::new(),
             spares: Spares::new(),
@@ -213,6 +215,10 @@ impl Cluster {
     }
 
     pub fn check_quorum(&self) -> Result<()> {
+        if self.lacks_etcd {
+            let (what, hint) = without_etcd();
+            return Err(Error::failed(what).hint(hint));
+        }
         self.check_one_cluster()?;
         if self.is_lost {
             return Err(Error::refused("etcd has no quorum, so it cannot agree on a change")

@@ -125,7 +125,7 @@ impl Planner<'_> {
     }
 
     /// A node without a fault and without a proof was not examined.
-    fn is_worth_a_wait(&self, plane: &ControlPlane) -> bool {
+    pub fn is_worth_a_wait(&self, plane: &ControlPlane) -> bool {
         let patience: Duration = plane
             .fault()
             .map_or(STARTING, |fault| fault.patience(!self.history.steps.is_empty()));

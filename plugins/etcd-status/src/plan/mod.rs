@@ -5,6 +5,7 @@
 
 mod certificates;
 mod cluster;
+mod cluster_reset;
 mod control_plane;
 mod copies;
 mod goal;
@@ -16,6 +17,7 @@ mod restarts;
 mod restore;
 mod restoring;
 mod result;
+mod servers;
 mod service;
 mod space;
 mod step;

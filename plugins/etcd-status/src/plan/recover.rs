@@ -41,6 +41,9 @@ impl Planner<'_> {
                 "the alarm CORRUPT is active: only you can decide which data are right",
             ));
         }
+        if self.cluster.nodes.iter().any(|node| node.local.is_k3s()) {
+            return self.recover_servers(renews);
+        }
         if renews
             && self
                 .cluster

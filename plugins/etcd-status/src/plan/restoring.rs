@@ -31,9 +31,13 @@ impl Restoring {
             Source::Snapshot(snapshot) => (Some(snapshot), &snapshot.contents.members),
             Source::Database(members) => (None, members),
         };
+        if cluster.lacks_etcd {
+            cluster.check_quorum()?;
+        }
         if cluster.layout != Layout::Kubeadm || cluster.nodes.is_empty() {
             let error = Error::refused(match cluster.layout {
                 Layout::Systemd => "a restore needs the static pods of kubeadm, and systemd runs this etcd",
+                Layout::K3s | Layout::Rke2 => "this distribution restores its etcd itself",
                 _ => "a restore needs root on the nodes of a kubeadm cluster",
             });
             let error = cluster
@@ -47,6 +51,7 @@ impl Restoring {
                     .ok()
                     .filter(|peer| peer.votes)
                     .or(cluster.ranked().first().copied()),
+                snapshot.map(|_| from),
             ));
         }
         let checksum = snapshot.map(|snapshot| snapshot.checksum.clone());

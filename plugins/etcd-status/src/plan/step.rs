@@ -2,7 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use upkeep::health::{Link, Repair};
+use upkeep::{
+    health::{Link, Repair},
+    installer::K3S,
+};
 use upkeep_etcd::{Id, quorum::Margin};
 
 use crate::facts::{
@@ -161,6 +164,7 @@ impl Step {
             Action::OnNode(Task::StartKubelet) => "start-kubelet",
             Action::OnNode(Task::StartService) => "start-etcd",
             Action::OnNode(Task::Issue { .. }) => "issue-certificate",
+            Action::OnNode(Task::Repair(Repair::Start(unit))) if unit == K3S.server_unit => "start-unit",
             Action::OnNode(Task::Repair(Repair::Start(_))) => "start-runtime",
             Action::OnNode(Task::Repair(repair)) => repair.name(),
             Action::OnNode(Task::Restart(_)) => "restart",

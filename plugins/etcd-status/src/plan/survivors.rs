@@ -81,7 +81,7 @@ impl Cluster {
             ));
         }
         if self.layout != Layout::Kubeadm || self.nodes.is_empty() {
-            return self.by_hand(error, ranked.first().copied());
+            return self.by_hand(error, ranked.first().copied(), None);
         }
         if !self.has_list && !ranked.is_empty() {
             return error.next_run("no survivor has returned the member list, which a restore needs: re-run");
@@ -114,7 +114,7 @@ impl Cluster {
     }
 
     /// Adds the commands of a restore that this run cannot make.
-    pub fn by_hand(&self, mut error: Error, best: Option<&Peer>) -> Error {
+    pub fn by_hand(&self, mut error: Error, best: Option<&Peer>, snapshot: Option<&str>) -> Error {
         if best.is_some() {
             error = error.hint(format!(
                 "save the data now: '{}'",
@@ -131,7 +131,10 @@ impl Cluster {
             .and_then(|peer| peer.member.peer_urls.first())
             .map_or("PEER-URL", String::as_str);
         let data = best.and_then(|peer| self.node_of(peer)).map(|node| node.local.data());
-        let steps = advice::restore(self.layout, best.map_or("NAME", |peer| &peer.name), url, data);
+        let steps: Vec<String> = match self.layout.distribution() {
+            Some(bundle) => self.reset_steps(bundle, best, snapshot),
+            None => advice::restore(self.layout, best.map_or("NAME", |peer| &peer.name), url, data),
+        };
         steps
             .into_iter()
             .fold(error.hint("only if too many members are lost for good:"), Error::hint)

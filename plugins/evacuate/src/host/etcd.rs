@@ -51,6 +51,8 @@ impl Work<'_> {
         };
         let doubt = match (is_known, has_list) {
             (false, _) => Some(format!("{} {}", diagnosis.verdict, diagnosis.summary())),
+            // A k3s with SQLite.
+            (true, false) if diagnosis.rows.is_empty() => None,
             (true, false) => Some("no member has returned the member list".to_owned()),
             (true, true) => None,
         };

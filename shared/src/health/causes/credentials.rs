@@ -12,7 +12,7 @@ use crate::{
         settings::last,
         steps::{plugin, repair_command},
     },
-    installer::{ETCD_SERVICE, Job},
+    installer::{Bundle, ETCD_SERVICE, Job},
     tls::Shown,
 };
 
@@ -31,7 +31,7 @@ const ISSUED: [&str; 8] = [
 ];
 
 /// During a rotation, a file also has the old one.
-fn latest(pem: &[u8]) -> Option<Shown> {
+pub fn latest(pem: &[u8]) -> Option<Shown> {
     let all: Vec<Shown> = Shown::all(pem);
     let subject: String = all.first()?.subject.clone();
     all.into_iter()
@@ -50,7 +50,8 @@ impl Reading {
 
     /// The name of the Node in the certificate of the kubelet.
     pub(in crate::health) fn registered_name(&self) -> Option<String> {
-        let current: Option<Shown> = latest(self.ask("certificates", CURRENT)?.as_bytes());
+        let file: String = self.in_data(Bundle::KUBELET_CERTIFICATE).unwrap_or(CURRENT.to_owned());
+        let current: Option<Shown> = latest(self.ask("certificates", &file)?.as_bytes());
         let shown: Option<Shown> = current.or_else(|| self.embedded(KUBECONFIG, "client-certificate-data"));
         shown
             .and_then(|shown| Some(shown.subject.strip_prefix("system:node:")?.to_owned()))
@@ -68,6 +69,7 @@ pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
     let files = needed
         .map(|input| input.path)
         .filter(|path| path.ends_with(".crt") || path.ends_with(".pem"));
+    let files = files.chain(own.in_data(Bundle::KUBELET_CERTIFICATE).filter(|_| !case.is_down()));
     let named = files.filter_map(|path| latest(own.ask("certificates", &path)?.as_bytes()).map(|shown| (path, shown)));
     let embedded = own.kubeconfig(case.part).and_then(|file| {
         own.embedded(&file, "client-certificate-data")

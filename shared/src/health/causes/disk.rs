@@ -12,6 +12,7 @@ use crate::{
         system::Disk,
     },
     images::{self, Image, Images},
+    installer::Bundle,
     ui::{human_bytes, quoted},
 };
 
@@ -27,6 +28,7 @@ fn image_folders(own: &Reading) -> Vec<String> {
     let moved = settings.filter(|setting| ["root", "data-root"].contains(&setting.key.trim_start_matches('-')));
     moved
         .map(|setting| setting.value)
+        .chain(own.in_data(Bundle::IMAGES))
         .chain(IMAGES.map(str::to_owned))
         .collect()
 }
@@ -36,6 +38,7 @@ fn disks(own: &Reading) -> Vec<Disk<'_>> {
     let folders = image_folders(own)
         .into_iter()
         .chain(moved)
+        .chain(own.in_data("server/db"))
         .chain(FOLDERS.map(str::to_owned));
     folders
         .filter_map(|folder| own.disk(&folder))
@@ -145,7 +148,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
 impl Reading {
     /// A request would start a stopped Docker.
     pub(in crate::health) fn images(&self) -> Option<Images> {
-        self.process(*self.runtimes().last()?)?;
+        self.process(self.runtime()?)?;
         images::parse(self.ask("images", "")?.as_bytes()).ok()
     }
 }

@@ -76,8 +76,9 @@ pub fn syntax(case: &Case<'_>) -> Option<Cause> {
     let mut files = manifest
         .into_iter()
         .chain(configuration)
+        .chain(own.bundle_documents())
         .filter(|_| case.is_down())
-        .chain(own.kubeconfig(case.part));
+        .chain(own.kubeconfig(case.part).filter(|_| !own.is_bundle(case.part)));
     files.find_map(|file| {
         let content: &str = own.file(&file).filter(|text| !text.trim().is_empty())?;
         let (format, line): (&str, usize) = match file.ends_with(".json") {

@@ -11,9 +11,9 @@ use crate::{
         logs,
         parts::KUBELET,
         settings::{HIDDEN, Setting, is_slip},
-        steps::{by_reference, correct, on_node, plugin, remove, replace, then_restart},
+        steps::{by_reference, correct, log_hint, on_node, plugin, remove, replace, then_restart},
     },
-    ui::quoted,
+    ui::{command, quoted},
 };
 
 /// Parts of errors that name a server only because it is down.
@@ -35,6 +35,7 @@ pub struct Message {
     meaning: String,
     key: Option<String>,
     step: Step,
+    on_k3s: Option<Step>,
     #[serde(default)]
     ends_with_join: bool,
     #[cfg_attr(not(test), expect(dead_code, reason = "a test matches it"))]
@@ -54,6 +55,8 @@ enum Step {
     Look(String),
     Evacuate(String),
     Doctor,
+    Log,
+    ForgetNode,
 }
 
 pub fn all() -> Vec<Message> {
@@ -110,16 +113,34 @@ impl Message {
         let group = |name: &str| found.name(name).map(|group| group.as_str());
         let key: Option<&str> = self.key.as_deref().or(group("key"));
         let has_key = |setting: &Setting| {
-            key.is_some_and(|key| setting.key.trim_start_matches('-') == key.trim_start_matches('-'))
+            // k3s passes `kubelet-arg: NAME=VALUE` on as a flag.
+            key.map(|key| key.trim_start_matches('-')).is_some_and(|key| {
+                setting.key.trim_start_matches('-') == key
+                    || (setting.key.ends_with("-arg") && has_word(&setting.value, key))
+            })
         };
         let has_value = |setting: &Setting| group("value").is_some_and(|value| setting.text.contains(value));
+        let option: Option<Setting> = key.and_then(|key| case.own.option(key));
         let setting: Option<&Setting> = case
             .settings
             .iter()
-            .rfind(|setting| has_key(setting) || has_value(setting));
+            .rfind(|setting| has_key(setting) || has_value(setting))
+            .or(option.as_ref());
         let node: &str = &case.own.node;
-        let filled = |line: &str| line.replace("KUBELET_CONFIG", &quoted(&case.own.kubelet_config()));
-        let hint: String = match &self.step {
+        let filled = |line: &str| {
+            line.replace("KUBELET_CONFIG", &quoted(&case.own.kubelet_config()))
+                .replace("K3S_DATA/", &quoted(&case.own.in_data("").unwrap_or_default()))
+        };
+        let of_k3s: Option<&Step> = self.on_k3s.as_ref().filter(|_| case.own.is_bundle(case.part));
+        let hint: String = match of_k3s.unwrap_or(&self.step) {
+            Step::Log => log_hint(case.own, case.part),
+            Step::ForgetNode => format!(
+                "if no other machine has the name {node}, let the server forget the old password: '{}'",
+                command(
+                    "kubectl delete",
+                    [&format!("secret/{node}.node-password.k3s"), "-n", "kube-system"]
+                )
+            ),
             Step::Remove => removal(case, setting?),
             Step::Correct => correct(case, setting?),
             Step::Default => match by_reference(case, setting?) {

@@ -5,8 +5,10 @@
 # meaning         It follows "because".
 # step            For that setting: remove; correct (as a working node has it, else in an editor); default (the same, else
 #                 remove); or {set: VALUE}.
-#                 Without a setting: {run: COMMAND} before a restart, {look: COMMAND}, {evacuate: FLAG}, or doctor.
-#                 In a command, KUBELET_CONFIG stands for the file that the kubelet reads.
+#                 Without a setting: {run: COMMAND} before a restart, {look: COMMAND}, {evacuate: FLAG}, doctor, log,
+#                 or forget-node. In a command, KUBELET_CONFIG stands for the file that the kubelet reads, and K3S_DATA for the
+#                 data-dir of k3s.
+# on_k3s          The step there, if it differs. k3s writes the files of its kubelet again at each start.
 # ends_with_join  Whether a reset and a join remove the cause.
 # example         A line that a test matches.
 
@@ -52,6 +54,7 @@
     look: >-
       f=KUBELET_CONFIG; cp -p $f /root/config.yaml.$(date +%s) &&
       sed -i "/^cgroupDriver *:/d; /^kind:/a cgroupDriver: systemd" $f && systemctl restart kubelet
+  on_k3s: log
   example: 'runc create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups'
   source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/configure-cgroup-driver/
 
@@ -62,6 +65,9 @@
     run: >-
       f=KUBELET_CONFIG; cp -p $f /root/config.yaml.$(date +%s) &&
       sed -i "/^failCgroupV1 *:/d; /^kind:/a failCgroupV1: false" $f
+  on_k3s:
+    run: >-
+      d=/etc/rancher/k3s/config.yaml.d; mkdir -p $d && echo "kubelet-arg+: [fail-cgroupv1=false]" >$d/cgroup-v1.yaml
   example: 'kubelet is configured to not run on a host using cgroup v1'
   source: https://kubernetes.io/docs/concepts/architecture/cgroups/
 
@@ -129,6 +135,7 @@
   pattern: 'Unable to connect to the server: .*certificate signed by unknown authority|curl: \(60\) .*local issuer'
   meaning: its kubeconfig has another CA than the API server
   step: {evacuate: --rejoin}
+  on_k3s: log
   ends_with_join: true
   example: 'Unable to connect to the server: x509: certificate signed by unknown authority'
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/
@@ -148,3 +155,53 @@
   ends_with_join: true
   example: 'failed to setup network for sandbox "0a": plugin type="flannel" failed (add)'
   source: https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/
+
+- id: node-password
+  pattern: 'Node password rejected'
+  meaning: its server knows its name with another password, as after a new installation
+  step: forget-node
+  example: 'Waiting to retrieve agent configuration; server is not ready: Node password rejected, duplicate hostname'
+  source: https://docs.k3s.io/architecture#how-agent-node-registration-works
+
+- id: wrong-token
+  pattern: 'token CA hash does not match|encrypted with different token|agent configuration.*(?:not authorized|401 Unauthorized)'
+  key: token
+  meaning: its token is not that of the cluster, which a working server has in the file server/token of its data
+  step: correct
+  example: 'bootstrap data already found and encrypted with different token'
+  source: https://docs.k3s.io/cli/token
+
+- id: no-memory-cgroup
+  pattern: 'failed to find memory cgroup'
+  meaning: its kernel has no memory cgroup, which cgroup_memory=1 cgroup_enable=memory in its command line turns on
+  step: {look: 'cat /proc/cmdline; ls /boot/cmdline.txt /boot/firmware/cmdline.txt /etc/default/grub'}
+  example: 'failed to find memory cgroup (v2)'
+  source: https://docs.k3s.io/installation/requirements?os=pi
+
+- id: no-overlay
+  pattern: '"overlayfs" snapshotter cannot be enabled'
+  meaning: its kernel lacks the module overlay, or the file system of its data cannot hold an overlay
+  step: {look: 'grep overlay /proc/filesystems; findmnt -T K3S_DATA/agent'}
+  example: '"overlayfs" snapshotter cannot be enabled for "/var/lib/rancher/k3s/agent/containerd"'
+  source: https://github.com/k3s-io/k3s/issues/6262
+
+- id: no-vxlan
+  pattern: 'flannel exited: .*operation not supported'
+  meaning: its kernel cannot create the tunnel of Flannel, mostly for lack of the module vxlan
+  step: {look: 'uname -r; modinfo -n vxlan'}
+  example: 'flannel exited: operation not supported'
+  source: https://docs.k3s.io/installation/requirements?os=pi
+
+- id: damaged-database
+  pattern: 'database disk image is malformed|file is not a database'
+  meaning: its SQLite database is damaged, so restore the folder server/db of its data from a backup
+  step: {look: 'ls -l K3S_DATA/server/db'}
+  example: 'creating storage endpoint: database disk image is malformed'
+  source: https://docs.k3s.io/datastore/backup-restore
+
+- id: other-member
+  pattern: 'this server is a not a member of the etcd cluster'
+  meaning: etcd knows its member by another address or name, so give the node those of the error again
+  step: {look: 'ip -br addr; cat K3S_DATA/server/db/etcd/name'}
+  example: 'Failed to test etcd connection: this server is a not a member of the etcd cluster. Found [a=https://10.0.0.1:2380]'
+  source: https://github.com/k3s-io/k3s/issues/9879

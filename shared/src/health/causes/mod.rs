@@ -1,5 +1,6 @@
 //! Why a link is broken. A state of the node is a function in [`RULES`], and a message is an entry in `messages.yaml`.
 
+mod bundle;
 pub mod cgroups;
 mod credentials;
 pub mod disk;
@@ -32,6 +33,9 @@ const RULES: &[Rule] = &[
     host::clock,
     units::not_installed,
     units::without_drop_in,
+    bundle::lost_data,
+    bundle::pending_reset,
+    bundle::own_files,
     documents::manifest_folder,
     documents::missing_manifest,
     rivals::second_manifest,
@@ -51,6 +55,7 @@ const RULES: &[Rule] = &[
     resolver::missing_file,
     names::cni_folders,
     names::addresses,
+    names::interfaces,
     host::name,
     credentials::expired,
     units::stopped,

@@ -32,7 +32,7 @@ const READ: [&str; 9] = [
     "binaryname",
 ];
 /// Parts of such keys whose files need not exist.
-const OPTIONAL: [&str; 6] = ["bootstrap", "log", "lock", "pid", "resolv", "etcdctl_"];
+const OPTIONAL: [&str; 7] = ["write-", "bootstrap", "log", "lock", "pid", "resolv", "etcdctl_"];
 const NEVER_EMPTY: [&str; 5] = [".crt", ".key", ".pem", ".pub", ".yaml"];
 /// Parts of keys with an address of the node itself.
 const OWN_ADDRESS: [&str; 4] = ["node-ip", "bind-address", "listen-", "BindAddress"];
@@ -258,7 +258,9 @@ pub fn addresses(case: &Case<'_>) -> Option<Cause> {
     (!case.own.addresses().is_empty()).then_some(())?;
     // A kubelet starts with a foreign address, and only fails to report it.
     let matters = |setting: &Setting| {
-        case.part.is_pod() || (setting.key == "--node-ip" && case.symptom.state == State::NotReporting)
+        case.part.is_pod()
+            || case.own.is_bundle(case.part)
+            || (setting.key == "--node-ip" && case.symptom.state == State::NotReporting)
     };
     let is_own = |setting: &&Setting| {
         matters(setting) && (setting.key == "host" || OWN_ADDRESS.iter().any(|part| setting.key.contains(part)))
@@ -274,7 +276,7 @@ pub fn addresses(case: &Case<'_>) -> Option<Cause> {
         let hint: String = match has_moved {
             true => format!(
 "its certificates and its etcd member have {lost}, so make that its static address; if no other machine has it, this adds it until the next boot, {}",
-on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart kubelet", quoted(case.own.interface(&now)?)))),
+on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart {}", quoted(case.own.interface(&now)?), case.own.kubelet().name()))),
             false if is_slip(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
             false => format!(
                 "give the node that address again; or to use {now}, {}",
@@ -290,4 +292,28 @@ on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart
             .at(setting),
         )
     })
+}
+
+/// k3s ends if the interface of its Flannel has no address.
+pub fn interfaces(case: &Case<'_>) -> Option<Cause> {
+    let own: &Reading = case.own;
+    let setting: Setting = own.option("flannel-iface").filter(|_| case.is_down())?;
+    let is_named = |line: &str| line.split_whitespace().nth(1) == Some(setting.value.as_str());
+    if own.ask("addresses", "")?.lines().any(is_named) {
+        return None;
+    }
+    let (address, wanted): (String, &str) = (own.main_address(), &setting.value);
+    let other: &str = own.interface(&address)?;
+    let hint: String = format!(
+        "bring that interface up; or to use {other}, which has {address}, {}",
+        replace(case, &setting, wanted, other)
+    );
+    Some(
+        Cause::new(
+            "no-interface",
+            format!("the node has no interface {wanted} with an address"),
+            hint,
+        )
+        .at(&setting),
+    )
 }

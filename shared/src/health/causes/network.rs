@@ -24,6 +24,7 @@ pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
                 .and_then(|setting| setting.value.parse().ok());
             vec![("*".to_owned(), port.unwrap_or(10250))]
         }
+        part if own.is_bundle(part) => ports_of_bundle(own),
         part => own.probes(part).iter().filter_map(|url| authority(url)).collect(),
     };
     let urls = case
@@ -34,13 +35,24 @@ pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
     let is_any = |address: &str| ["*", "::", "0.0.0.0"].contains(&address);
     let other = own
         .listeners()
-        .filter(|open| open.program != case.part.program())
-        .find(|open| {
+        .filter(|open| {
             wanted.iter().any(|(host, port)| {
                 *port == open.port && (is_any(host) || is_any(open.address) || host == open.address)
             })
-        })?;
+        })
+        .find(|open| !own.has_opened(case.part, open))?;
     Some(used_by(own, &other))
+}
+
+/// Those of the kubelet and of the API server or its relay. A setting can move them, so an error has to name any other.
+fn ports_of_bundle(own: &Reading) -> Vec<(String, u16)> {
+    let is_moved: bool = ["https-listen-port", "lb-server-port"]
+        .iter()
+        .any(|name| own.option(name).is_some());
+    let mut ports: Vec<(&str, u16)> = vec![("*", 10_250)];
+    ports.extend((!is_moved).then_some(("127.0.0.1", 6444)));
+    ports.extend((!is_moved && own.is_bundled_server()).then_some(("*", 6443)));
+    ports.into_iter().map(|(host, port)| (host.to_owned(), port)).collect()
 }
 
 pub fn used_by(own: &Reading, other: &Listener<'_>) -> Cause {
@@ -100,7 +112,7 @@ pub fn wrong_server(case: &Case<'_>) -> Option<Cause> {
             ETCD,
         ),
         part => (
-            own.server(part).filter(|_| case.symptom.state == State::CutOff)?,
+            own.upstream(part).filter(|_| case.symptom.state == State::CutOff)?,
             API_SERVER,
         ),
     };
@@ -133,11 +145,11 @@ pub fn wrong_server(case: &Case<'_>) -> Option<Cause> {
 
 /// Another kubelet uses a server that answers here. The own one can be down, so the hint says both.
 pub fn other_server(case: &Case<'_>) -> Option<Cause> {
-    (case.part == KUBELET && case.symptom.state == State::CutOff).then_some(())?;
-    let (setting, peer): (Setting, &Reading) = (case.own.server(KUBELET)?, case.peer()?);
+    (case.part == case.own.kubelet() && case.symptom.state == State::CutOff).then_some(())?;
+    let (setting, peer): (Setting, &Reading) = (case.own.upstream(KUBELET)?, case.peer()?);
     // A proxy on the node, or another control plane node, can be about to start.
-    authority(&setting.value).filter(|(host, _)| !case.own.is_own(host) && case.own.static_pods().is_empty())?;
-    let usual: String = peer.server(KUBELET)?.value;
+    authority(&setting.value).filter(|(host, _)| !case.own.is_own(host) && !case.own.is_control_plane())?;
+    let usual: String = peer.upstream(KUBELET)?.value;
     case.own.request(&format!("{usual}/livez"))?.ok()?;
     let text: String = format!("its server does not answer, while {usual} of node {} does", peer.node);
     let hint: String = format!(
@@ -173,8 +185,8 @@ pub fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
 
 /// The setting that sends the requests of a unit to its API server through a proxy.
 pub fn proxy_of(own: &Reading, part: Part) -> Option<Setting> {
-    let (host, _) =
-        authority(&own.server(part)?.value).filter(|(host, _)| !["127.0.0.1", "localhost"].contains(&host.as_str()))?;
+    let (host, _) = authority(&own.upstream(part)?.value)
+        .filter(|(host, _)| !["127.0.0.1", "localhost"].contains(&host.as_str()))?;
     let settings: Vec<Setting> = own.settings_in(&own.start_files(part));
     let value = |setting: &Setting, name: &str| {
         let text: String = setting.text.to_ascii_lowercase();
@@ -198,9 +210,11 @@ pub fn proxy_of(own: &Reading, part: Part) -> Option<Setting> {
 }
 
 pub fn proxy(case: &Case<'_>) -> Option<Cause> {
-    let setting: Setting = proxy_of(case.own, case.part).filter(|_| case.symptom.state == State::NotReporting)?;
+    let waits: bool = case.symptom.state == State::Starting && case.own.is_bundle(case.part);
+    let setting: Setting =
+        proxy_of(case.own, case.part).filter(|_| waits || case.symptom.state == State::NotReporting)?;
     case.own.process(KUBELET).filter(|process| process.age > 20)?;
-    let (host, _) = authority(&case.own.server(case.part)?.value)?;
+    let (host, _) = authority(&case.own.upstream(case.part)?.value)?;
     let hint: String = format!("add {host} to NO_PROXY; {}", editor(case, &setting.file, setting.line));
     Some(Cause::new("proxy", "it sends its requests for the API server to a proxy", hint).at(&setting))
 }

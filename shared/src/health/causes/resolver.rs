@@ -23,12 +23,16 @@ pub struct Lost {
 
 /// Only a setting that the running kubelet has read counts.
 pub fn lost_resolver(own: &Reading) -> Option<Lost> {
-    let (configuration, started): (String, i64) = (own.configuration(KUBELET)?, own.now() - own.process(KUBELET)?.age);
-    own.file(&configuration).filter(|text| !text.is_empty())?;
+    let started: i64 = own.now() - own.process(KUBELET)?.age;
+    // A bundle chooses its default itself.
+    let configuration: Option<String> = own.configuration(KUBELET).filter(|_| own.bundled().is_none());
+    if own.bundled().is_none() {
+        own.file(configuration.as_ref()?).filter(|text| !text.is_empty())?;
+    }
     let setting: Option<Setting> = own.resolver_setting();
     let (path, file): (&str, &str) = match &setting {
         Some(setting) => (setting.path()?, &setting.file),
-        None => (DEFAULT, &configuration),
+        None => (DEFAULT, configuration.as_ref()?),
     };
     (own.entry(path)? == Entry::Missing && own.changed(file)? <= started + 1).then(|| Lost {
         path: path.to_owned(),
@@ -44,7 +48,7 @@ pub fn missing_file(case: &Case<'_>) -> Option<Cause> {
     }
     let lost: Lost = lost_resolver(case.own)?;
     let text: String = format!("{}, the resolver file for pods, does not exist", lost.path);
-    let cause = Cause::new("missing-resolver", text, step(&case.about(KUBELET), &lost));
+    let cause = Cause::new("missing-resolver", text, step(&case.about(case.own.kubelet()), &lost));
     Some(lost.setting.iter().fold(cause, Cause::at).about(&lost.path))
 }
 

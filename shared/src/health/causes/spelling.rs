@@ -69,7 +69,7 @@ pub fn in_unit(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
-    matches!(case.symptom.state, State::Down | State::Rejected).then_some(())?;
+    (matches!(case.symptom.state, State::Down | State::Rejected) && !case.own.is_bundle(case.part)).then_some(())?;
     case.own
         .settings_in(case.own.kubeconfig(case.part).as_slice())
         .iter()

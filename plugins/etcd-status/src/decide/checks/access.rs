@@ -7,7 +7,7 @@ use upkeep_etcd::client::{Fault, Login};
 use super::{
     super::{
         finding::{Finding, Level},
-        platform::{direct, without_pods},
+        platform::{direct, without_etcd, without_pods},
     },
     Context,
     quorum::names,
@@ -91,7 +91,7 @@ pub fn unseen(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let has_step = findings.iter().any(|finding| {
         finding.id.starts_with(['W', 'O', 'C']) && finding.level > Level::Info && finding.hint.is_some()
     });
-    if has_step || (unseen.is_empty() && context.verdict != Verdict::Unknown) {
+    if has_step || context.facts.lacks_etcd() || (unseen.is_empty() && context.verdict != Verdict::Unknown) {
         return;
     }
     let mut faults = context.facts.samples.iter().filter_map(Sample::fault);
@@ -117,6 +117,10 @@ pub fn unseen(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// W2: there is no etcd pod.
 pub fn no_pods(context: &Context<'_>, findings: &mut Vec<Finding>) {
+    if context.facts.lacks_etcd() {
+        let (what, hint) = without_etcd();
+        return findings.push(Finding::new("W2", Level::Info, what).hint(hint));
+    }
     let kubernetes = context.facts.kubernetes.as_ref();
     if let Some(kubernetes) =
         kubernetes.filter(|kubernetes| kubernetes.pods.is_empty() && context.rows.members.is_empty())

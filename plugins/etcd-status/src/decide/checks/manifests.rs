@@ -24,6 +24,10 @@ use crate::{
 pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for (machine, local) in context.stopped().filter(|(_, local)| local.manifest().is_none()) {
         let node = &machine.node;
+        // N1 has the cause.
+        if local.is_k3s() && local.control_plane.fault().is_some() {
+            continue;
+        }
         if local.layout().installer().is_some() {
             let is_cause = |fault: &&Fault| fault.link == Link::Etcd && fault.id != "stopped";
             let reason: (String, String) = match local.control_plane.fault().filter(is_cause) {

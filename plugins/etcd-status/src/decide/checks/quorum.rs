@@ -22,7 +22,7 @@ pub fn names<'a>(rows: impl IntoIterator<Item = &'a Row>) -> String {
 
 /// Q1: fewer healthy voters than the quorum.
 pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    if context.verdict != Verdict::Lost {
+    if context.verdict != Verdict::Lost || context.facts.lacks_etcd() {
         return;
     }
     let margin = context.rows.margin();

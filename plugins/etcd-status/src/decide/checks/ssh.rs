@@ -68,7 +68,7 @@ fn problem(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<(S
         ));
     }
     let is_kubeadm = local.folders.contains_key("/etc/kubernetes/pki") || local.has_member();
-    (!is_kubeadm).then(|| {
+    (!is_kubeadm && !local.is_k3s()).then(|| {
         (
             format!("node {node} has neither etcd nor the files of a kubeadm control plane"),
             "name the control plane nodes with --ssh-host=NODE=ADDRESS".to_owned(),

@@ -52,6 +52,11 @@ installer() {
 	for name in rke2 k3s; do
 		[ ! -d /var/lib/rancher/$name/server/db/etcd ] || section installer $name ''
 	done
+	# A server without etcd, or without the disk of its data. Its process has another name without the launcher of a release.
+	if [ -e /etc/systemd/system/multi-user.target.wants/k3s.service ] || [ -d /var/lib/rancher/k3s/server/db ]; then
+		[ -e /etc/kubernetes/kubelet.conf ] || section installer k3s ''
+		! systemctl show -p MainPID k3s 2>/dev/null | grep -q '=[1-9]' || section k3s '' ''
+	fi
 	for path in /etc/systemd/system/etcd.service /etc/systemd/system/*.wants/etcd.service; do
 		[ -f "$path" ] || continue
 		section installer systemd ''

@@ -1,4 +1,4 @@
-//! Adds the diagnosis of each kubeadm node to its facts.
+//! Adds the diagnosis of each node of kubeadm or k3s to its facts.
 
 use std::time::Duration;
 
@@ -20,9 +20,8 @@ const CONNECTING: Duration = Duration::from_secs(2);
 const RECENT: i64 = 600;
 
 fn has_kubelet(local: &Local) -> bool {
-    local.is_root
-        && local.installer.distribution().is_none()
-        && local.control_plane.written.keys().any(|file| file.ends_with(".conf"))
+    let has_kubeconfig: bool = local.control_plane.written.keys().any(|file| file.ends_with(".conf"));
+    local.is_k3s() || (local.is_root && local.installer.distribution().is_none() && has_kubeconfig)
 }
 
 pub async fn add(machines: &mut [Machine], hosts: &Hosts, view: &View) {

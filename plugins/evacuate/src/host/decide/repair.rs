@@ -5,6 +5,7 @@ use std::time::Duration;
 use upkeep::{
     Result,
     health::{Diagnosis, Fault, Kind, Link, Outlook, Repair},
+    installer::Bundle,
 };
 
 use super::{Case, Next, join::drops_flag};
@@ -53,7 +54,8 @@ pub fn next<'a>(diagnosis: &'a Diagnosis, done: &[Repair], elapsed: Duration) ->
 
 fn concerns_etcd(diagnosis: &Diagnosis, repair: &Repair) -> bool {
     let ends_containers: bool = matches!(repair, Repair::Start(unit) | Repair::Restart(unit) if unit == "docker");
-    diagnosis.has_etcd && (!diagnosis.runs_etcd || ends_containers)
+    let ends_member: bool = matches!(repair, Repair::Restart(unit) if Bundle::of_unit(unit).is_some());
+    diagnosis.has_etcd && (!diagnosis.runs_etcd || ends_containers || ends_member)
 }
 
 /// A Ready node that is most like this one, and a control plane node, whose firewall can matter.

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use upkeep::{
     Result,
-    installer::{Installer, Job},
+    health::methods::on_node,
+    installer::{Bundle, Installer, Job, Role},
     machine::DOCKERSHIM,
     ui::{command, list},
 };
@@ -119,7 +120,7 @@ impl Case<'_> {
     pub fn check_distribution(&self) -> Result<()> {
         let Some(node) = &self.scene.node else { return Ok(()) };
         let operation = self.options.operation;
-        let (name, script, loss) = match &node.system {
+        let bundle: Option<&Bundle> = match &node.system {
             system if system.contains("Talos") => {
                 let verb = match operation {
                     Operation::Rejoin => "reset",
@@ -132,25 +133,29 @@ impl Case<'_> {
                     .hint(format!("use '{}'", command("talosctl", [verb, "--nodes", &node.ssh]))));
             }
             _ if !operation.resets() => return Ok(()),
-            system if system.contains("+k3s") => (
-                "k3s",
-                if node.is_control_plane || node.has_etcd_role {
-                    "k3s-uninstall.sh"
-                } else {
-                    "k3s-agent-uninstall.sh"
-                },
-                "the data of local volumes",
-            ),
-            system if system.contains("+rke2") => {
-                ("RKE2", "rke2-uninstall.sh", "etcd snapshots, /etc/cni and /opt/cni/bin")
-            }
-            _ => return Ok(()),
+            system => Bundle::of_version(system),
         };
+        let Some(bundle) = bundle else { return Ok(()) };
+        let role: Role = match node.is_control_plane || node.has_etcd_role {
+            true => Role::Server,
+            false => Role::Agent,
+        };
+        if operation == Operation::Rejoin && role == Role::Agent {
+            return Err(self
+                .refusal(format!("it runs {}, which joins by itself", bundle.name))
+                .hint(format!(
+                    "run '{}'; then {}",
+                    command("kubectl evacuate", [node.name.as_str(), "--delete"]),
+                    on_node(&node.name, &format!("systemctl restart {}", bundle.agent_unit))
+                )));
+        }
+        let (name, script, loss) = (bundle.name, bundle.removal(role), bundle.loss_of_removal);
         Err(self
             .refusal(format!("it runs {name}, not kubeadm"))
             .hint(format!(
-                "run '{}'; then on the machine, as root: '{script}'",
-                command("kubectl evacuate", [node.name.as_str(), "--delete"])
+                "run '{}'; then {}",
+                command("kubectl evacuate", [node.name.as_str(), "--delete"]),
+                on_node(&node.name, script)
             ))
             .hint(format!(
                 "that script also deletes {loss}, and rewrites all iptables rules"
@@ -191,9 +196,18 @@ impl Case<'_> {
             .distribution()
             .filter(|_| !machine.is_joined() && machine.runs_kubelet())
         {
-            return Err(self
-                .refusal(format!("its machine runs {name}, not kubeadm"))
-                .hint("use the tools of that distribution"));
+            let units = machine.units.iter().filter(|unit| unit.is_active());
+            let unit: Option<&str> = units
+                .map(|unit| unit.name.as_str())
+                .find(|unit| Bundle::of_unit(unit).is_some());
+            let hint: String = match unit.filter(|_| self.options.operation == Operation::Rejoin) {
+                Some(unit) => format!(
+                    "its start registers the node again; {}",
+                    on_node(&self.scene.name, &format!("systemctl restart {unit}"))
+                ),
+                None => "use the tools of that distribution".to_owned(),
+            };
+            return Err(self.refusal(format!("its machine runs {name}, not kubeadm")).hint(hint));
         }
         if let Some(name) = machine.lookalikes.first() {
             return Err(self

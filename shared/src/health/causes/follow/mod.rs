@@ -18,7 +18,6 @@ use crate::health::{
     Link, Reading,
     case::Case,
     chain::{State, Symptom},
-    parts::KUBELET,
 };
 
 /// The program whose error is followed.
@@ -52,7 +51,7 @@ pub fn follow(own: &Reading, others: &[Reading], error: &str, speaker: Speaker) 
         Named::Name(_) | Named::Address(..) | Named::TakenPort(_) => speaker != Speaker::Pod,
         Named::Path(_) | Named::Permission(_) | Named::Certificate(_) | Named::State(_) => speaker == Speaker::Node,
     };
-    let symptom = Symptom::new(Link::PodNetwork, KUBELET, State::Unfit, "").saying(error);
+    let symptom = Symptom::new(Link::PodNetwork, own.kubelet(), State::Unfit, "").saying(error);
     let case = Case::new(own, others, &symptom);
     let mut things = named(error).into_iter().filter(is_visible);
     let Cause {
@@ -91,7 +90,7 @@ fn examine(case: &Case<'_>, thing: &Named) -> Option<Cause> {
         }
         Named::TakenPort(port) => {
             let mut open = case.own.listeners();
-            let other = open.find(|open| open.port == *port && open.program != case.part.program())?;
+            let other = open.find(|open| open.port == *port && !case.own.has_opened(case.part, open))?;
             Some(network::used_by(case.own, &other))
         }
         Named::Certificate(host) => certificate::unfit(case, host.as_deref()),

@@ -4,7 +4,6 @@ use super::super::{Cause, lost::restore, names::other_path, resolver};
 use crate::health::{
     Reading,
     case::Case,
-    parts::KUBELET,
     reading::Entry,
     steps::{correct, then_restart},
 };
@@ -20,7 +19,7 @@ pub fn missing(case: &Case<'_>, named: &str, path: &str) -> Option<Cause> {
         return resolver::missing_file(case);
     }
     let cause = |text: String, hint: String| Cause::new("missing-file", text, hint).about(path);
-    let mut parts = [case.part].into_iter().chain(own.runtimes()).chain([KUBELET]);
+    let mut parts = [case.part].into_iter().chain(own.runtimes()).chain([own.kubelet()]);
     let of_setting = parts.find_map(|part| {
         let owner: Case<'_> = case.about(part);
         let setting = owner.settings.iter().rfind(|setting| setting.path() == Some(named))?;

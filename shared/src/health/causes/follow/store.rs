@@ -11,6 +11,7 @@ use crate::{
         reading::Entry,
         steps::{on_node, then_restart},
     },
+    installer::Bundle,
     ui::quoted,
 };
 
@@ -38,6 +39,9 @@ const DATABASES: [Database; 5] = [
 const CONTRADICTION: &str = "failed to recover state";
 
 fn folder(case: &Case<'_>) -> String {
+    if let Some(folder) = case.own.in_data(Bundle::IMAGES) {
+        return folder;
+    }
     let mut roots = case
         .settings
         .iter()
@@ -54,14 +58,20 @@ pub fn damaged(case: &Case<'_>) -> Option<Cause> {
     let is_in_use: bool = (link, state) != (Link::Runtime, &State::Down);
     let starts_no_pod: bool = link == Link::PodNetwork || (case.part.is_pod() && case.is_down());
     match (link, state) {
+        (_, State::Down) if case.own.is_bundle(case.part) => damaged_database(case, false),
         (Link::Runtime, State::Down | State::Silent) => damaged_database(case, is_in_use),
-        _ if starts_no_pod => damaged_database(&case.about(*case.own.runtimes().last()?), is_in_use),
+        _ if starts_no_pod => damaged_database(&case.about(case.own.runtime()?), is_in_use),
         _ => None,
     }
 }
 
 fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
-    let (own, unit): (&Reading, &str) = (case.own, case.part.name());
+    let own: &Reading = case.own;
+    let unit: &str = if own.is_bundle(case.part) {
+        "containerd"
+    } else {
+        case.part.name()
+    };
     let root: String = Some(folder(case)).filter(|root| quoted(root) == *root)?;
     let path = |database: &Database| format!("{root}/{}", database.file);
     let mut databases = DATABASES
@@ -107,12 +117,19 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
 /// The databases of containerd refer to each other and to its snapshots. Containers that still run would be orphans. The
 /// folder can be a mount point.
 fn start_empty(own: &Reading, root: &str) -> Option<String> {
+    let (stop, start): (&str, String) = match own.bundled().map(|own| own.unit().name()) {
+        Some(unit) => (unit, format!("systemctl start {unit}")),
+        None => (
+            "kubelet containerd",
+            "systemctl reset-failed containerd && systemctl start containerd kubelet".to_owned(),
+        ),
+    };
     let start: &str = match own.ask("running", "containerd-shim")? {
-        "" => "systemctl reset-failed containerd && systemctl start containerd kubelet",
+        "" => &start,
         _ => "systemctl reboot",
     };
     let line: String = format!(
-        "systemctl stop kubelet containerd; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d && {start}"
+        "systemctl stop {stop}; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d && {start}"
     );
     Some(on_node(&own.node, &line))
 }
@@ -126,7 +143,8 @@ pub fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
     let (Part::Unit(_), State::Down) = (case.part, &case.symptom.state) else {
         return None;
     };
-    let is_state: bool = path.starts_with(&format!("{}/", folder(case)))
+    let is_of_kubelet: bool = case.own.is_bundle(case.part) && path.starts_with("/var/lib/kubelet/");
+    let is_state: bool = (is_of_kubelet || path.starts_with(&format!("{}/", folder(case))))
         && !path.contains("/pki/")
         && !case.own.files(case.part).iter().any(|file| file == path)
         && matches!(case.own.entry(path)?, Entry::File | Entry::Empty);

@@ -1,0 +1,72 @@
+//! The commands with which k3s and RKE2 restore their etcd: one server becomes the only member, and the others join it.
+
+use upkeep::{
+    health::methods::{on_node, on_nodes},
+    installer::Bundle,
+    ui::quoted,
+};
+
+use super::{Cluster, cluster::Peer};
+
+/// Where the user puts a snapshot.
+const COPY: &str = "/root/restore.db";
+
+pub(super) fn on_each(nodes: &[String], line: &str) -> String {
+    on_nodes(&on_node("", line), "", nodes)
+}
+
+impl Cluster {
+    /// `best` keeps its data, unless there is a `snapshot`.
+    pub(super) fn reset_steps(&self, bundle: &Bundle, best: Option<&Peer>, snapshot: Option<&str>) -> Vec<String> {
+        let of_member = |peer: &Peer| self.node_of(peer).map(|node| node.name.clone()).or(peer.node.clone());
+        let read: Vec<String> = self.nodes.iter().map(|node| node.name.clone()).collect();
+        let any = || snapshot.and(read.first().cloned());
+        let first: String = best.and_then(of_member).or_else(any).unwrap_or("NODE".to_owned());
+        let address: &str = self.addresses.get(&first).map_or("ADDRESS", String::as_str);
+        let mut steps: Vec<String> =
+            Vec::from_iter(snapshot.map(|file| format!("copy {file} to {COPY} on node {first}")));
+        steps.push(match read.is_empty() {
+            true => format!("on each server, as root: '{}'", bundle.stop),
+            false => on_each(&read, bundle.stop),
+        });
+        steps.push(format!(
+            "with the flags of its unit, if it has any; {}",
+            on_node(&first, &reset(bundle, snapshot.is_some()))
+        ));
+        let others: Vec<String> = read.into_iter().filter(|name| *name != first).collect();
+        let join: String = join(bundle, address);
+        steps.push(match others.is_empty() {
+            true => format!(
+                "on each other server when it is back, as root: '{}; {join}'",
+                bundle.stop
+            ),
+            false => on_each(&others, &join),
+        });
+        let numbered = steps.iter().zip(1..);
+        numbered.map(|(step, number)| format!("{number}. {step}")).collect()
+    }
+}
+
+/// It refuses a reset while a setting names a server to join.
+fn reset(bundle: &Bundle, has_snapshot: bool) -> String {
+    let source: String = match has_snapshot {
+        true => format!(" --cluster-reset-restore-path={COPY}"),
+        false => String::new(),
+    };
+    let (program, unit) = (bundle.program, bundle.server_unit);
+    format!("{program} server --cluster-reset{source} --server= && systemctl start {unit}")
+}
+
+/// Without its data, the server that has created the cluster would create another one. So each gets a server to join.
+fn join(bundle: &Bundle, address: &str) -> String {
+    let host: String = if address.contains(':') {
+        format!("[{address}]")
+    } else {
+        quoted(address)
+    };
+    let (data, settings, unit, port) = (bundle.data, bundle.settings, bundle.server_unit, bundle.join_port);
+    format!(
+        "s={data}/server d={settings}.d; mv -T $s/db $s/db.$(date +%s); mkdir -p $d && \
+         printf \"server: https://{host}:{port}\\ntoken-file: $s/token\\n\" >$d/rejoin.yaml && systemctl start {unit}"
+    )
+}
