@@ -47,15 +47,16 @@ api() {
 	done
 }
 
-# Kubespray names the member of cp1 etcd1.
+# Kubespray names the member of cp1 etcd1, and k3s adds a random ending.
 etcd() {
 	local name etcdctl
+	[ "$CLUSTER-$SHAPE" != k3s-single ] || return 0
 	for name in "${voters[@]}"; do
 		etcdctl=("$BIN/etcdctl" --endpoints "https://10.77.0.1${name#cp}:2379" --command-timeout=3s --cacert "$BED/ca.crt"
 			--cert "$BED/healthcheck-client.crt" --key "$BED/healthcheck-client.key")
 		"${etcdctl[@]}" endpoint health || return
 		same "the voters on $name" "$("${etcdctl[@]}" member list |
-			awk -F ', ' '{ print $2 == "started" && $6 == "false" ? $3 : "other" }' | sed s/^etcd/cp/ | sort | xargs)" "${voters[*]}" || return
+			awk -F ', ' '{ print $2 == "started" && $6 == "false" ? $3 : "other" }' | sed 's/^etcd/cp/; s/-.*//' | sort | xargs)" "${voters[*]}" || return
 	done
 }
 

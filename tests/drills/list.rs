@@ -1,21 +1,30 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, healthy, judge, locks, mutate, network, nodes, objects, site::Site, upgrade};
+use crate::{etcd, guard, healthy, judge, k3s, locks, mutate, network, nodes, objects, site::Site, upgrade};
 
 /// The two arguments of `bed.sh run`.
-pub const CLUSTERS: [&str; 5] = ["old-single", "old-three", "new-single", "new-three", "new-bare"];
+pub const CLUSTERS: [&str; 7] = [
+    "old-single",
+    "old-three",
+    "new-single",
+    "new-three",
+    "new-bare",
+    "k3s-single",
+    "k3s-three",
+];
 
 const ALL: &str = "single three";
+const WITH_K3S: &str = "single three k3s-single";
 const CALICO: &str = "new-single new-three";
 
 pub static DRILLS: &[Drill] = &[
     drill("status", ALL, etcd::status::healthy),
     drill("judge", "single", judge::damage::each_alone),
-    drill("stuck-objects", ALL, objects::never_deleted),
-    drill("drain", ALL, nodes::drain::empty),
+    drill("stuck-objects", WITH_K3S, objects::never_deleted),
+    drill("drain", WITH_K3S, nodes::drain::empty),
     drill("velero", ALL, nodes::drain::backup).needs("velero"),
-    drill("prune-images", ALL, nodes::images::prune),
-    drill("reboot", ALL, nodes::reboot::worker),
+    drill("prune-images", WITH_K3S, nodes::images::prune),
+    drill("reboot", WITH_K3S, nodes::reboot::worker),
     drill("boot-swap", "single", nodes::boot::swap_partition),
     drill("boot-firewalld", "single", nodes::boot::firewalld),
     drill("boot-rule", "single", nodes::boot::rule_of_a_script),
@@ -115,8 +124,18 @@ pub static DRILLS: &[Drill] = &[
     drill("restore-cut", "new-three", etcd::restore::interrupted),
     drill("lost-quorum", "three", etcd::restore::lost_quorum),
     drill("stale-copy", "three", etcd::restore::stale_copy),
+    drill("k3s-healthy", "k3s", healthy::k3s),
+    drill("k3s-agent", "k3s-single", k3s::agents::repairs),
+    drill("k3s-agent-settings", "k3s-single", k3s::agents::settings),
+    drill("k3s-network", "k3s-single", k3s::agents::network),
+    drill("k3s-stopped", "k3s", k3s::servers::stopped),
+    drill("k3s-settings", "k3s", k3s::servers::wrong_settings),
+    drill("k3s-on-the-server", "k3s-single", k3s::servers::on_the_server),
+    drill("k3s-certificates", "k3s-three", k3s::servers::certificates),
+    drill("k3s-etcd", "k3s-three", k3s::servers::snapshot_and_defrag),
+    drill("k3s-reboot", "k3s-three", k3s::servers::rolling_reboot),
     drill("random", "three", etcd::random::two_faults),
-    drill("mutate", "single", mutate::seeds),
+    drill("mutate", "single k3s-single", mutate::seeds),
     drill("mutate-network", "single", mutate::network::seeds),
     drill("second-interface", "single", network::breakdowns::second_interface),
     drill("nftables-proxy", "new-single", network::services::nftables_proxy),
@@ -124,6 +143,8 @@ pub static DRILLS: &[Drill] = &[
     drill("kubespray", CALICO, healthy::kubespray::operations).needs("packages"),
     drill("last-copy", "single", etcd::last_copy::old_or_damaged),
     drill("two-cnis", ALL, network::removal::one_of_two),
+    drill("k3s-rejoin", "k3s-single", k3s::agents::rejoin_and_reset),
+    drill("k3s-restore", "k3s-three", k3s::servers::reset_and_restore),
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("hand-settings", "three", nodes::history::rejoin),
     drill("hand-files", "three", nodes::kept::control_plane),

@@ -9,6 +9,7 @@ mod etcd;
 mod guard;
 mod healthy;
 mod judge;
+mod k3s;
 mod list;
 mod locks;
 mod mutate;
@@ -46,7 +47,7 @@ fn main() -> ExitCode {
         ["--on", seat, folder, name] => one(seat, folder, name),
         [clusters, drills, continues] => all(clusters, drills, !continues.is_empty()),
         _ => Err(anyhow::anyhow!(
-            "usage: make drill [CLUSTER=old|new] [DRILL=NAME] [CONTINUE=1]"
+            "usage: make drill [CLUSTER=old|new|k3s] [DRILL=NAME] [CONTINUE=1]"
         )),
     };
     result
@@ -81,7 +82,7 @@ fn choose(clusters: &str, drills: &str) -> Result<Vec<(&'static str, &'static Dr
         .find(|word| !CLUSTERS.iter().any(|cluster| is_part(word, cluster)))
     {
         bail!(
-            "unknown cluster {word}; use old, new, or one of {}",
+            "unknown cluster {word}; use old, new, k3s, or one of {}",
             CLUSTERS.join(", ")
         );
     }
@@ -93,12 +94,21 @@ fn choose(clusters: &str, drills: &str) -> Result<Vec<(&'static str, &'static Dr
     }
     let has =
         |words: &str, cluster: &str| words.is_empty() || words.split_whitespace().any(|word| is_part(word, cluster));
+    // A shape alone means the clusters of kubeadm.
+    let runs_on = |drill: &Drill, cluster: &str| {
+        let fits = |word: &&str| word.starts_with("k3s") || !cluster.starts_with("k3s");
+        drill
+            .clusters
+            .split_whitespace()
+            .filter(fits)
+            .any(|word| is_part(word, cluster))
+    };
     let is_wanted = |drill: &Drill| drills.is_empty() || drills.split_whitespace().any(|word| word == drill.name);
     let pairs = CLUSTERS
         .into_iter()
         .flat_map(|cluster| DRILLS.iter().map(move |drill| (cluster, drill)));
     let chosen = Vec::from_iter(
-        pairs.filter(|(cluster, drill)| has(clusters, cluster) && has(drill.clusters, cluster) && is_wanted(drill)),
+        pairs.filter(|(cluster, drill)| has(clusters, cluster) && runs_on(drill, cluster) && is_wanted(drill)),
     );
     ensure!(
         !chosen.is_empty(),

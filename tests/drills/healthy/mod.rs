@@ -15,9 +15,9 @@ const STATUS: &str = "etcd-status";
 const DOCTOR: &str = "cni-purge doctor --sudo --probe --fix --yes";
 
 /// The processes and files that a repair would change.
-const STATE: &str = "systemctl show -p MainPID -p UnitFileState kubelet containerd etcd
+const STATE: &str = "systemctl show -p MainPID -p UnitFileState kubelet containerd etcd k3s k3s-agent
 pgrep -x 'etcd|kube-apiserver|kube-controller|kube-scheduler|kube-proxy' || :
-find /etc/kubernetes /etc/containerd /etc/sysctl.d /etc/cni/net.d/*list /var/lib/kubelet/*.* -type f -printf '%p %T@\\n' | sort";
+find /etc/kubernetes /etc/rancher /etc/containerd /etc/sysctl.d /etc/cni/net.d/*list /var/lib/kubelet/*.* 2>/dev/null -type f -printf '%p %T@\\n' | sort";
 const PODS: &str = "kubectl get pods,daemonsets -A -l '!judge,!kubectl-upkeep/run' \
     -o jsonpath='{range .items[*]}{.metadata.uid} {.metadata.generation}{\"\\n\"}{end}'";
 
@@ -133,6 +133,16 @@ pub fn each_difference(site: &Site) {
     }
     site.accept_setup();
     assert!(alarms.is_empty(), "{}", alarms.join("\n"));
+}
+
+/// k3s as its script installs it.
+pub fn k3s(site: &Site) {
+    let has_etcd: bool = site.control_plane().len() > 1;
+    let plain = Difference {
+        hides: if has_etcd { Hidden::Etcd } else { Hidden::Nothing },
+        ..on("cp1 w1", "k3s")
+    };
+    assert_eq!(false_alarms(site, &plain), Vec::<String>::new());
 }
 
 fn false_alarms(site: &Site, difference: &Difference) -> Vec<String> {

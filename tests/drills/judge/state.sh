@@ -7,9 +7,18 @@ hosts() {
 	done
 }
 
+client_of_etcd() {
+	if [ "$CLUSTER" = k3s ]; then
+		host cp1 tar -cC /var/lib/rancher/k3s/server/tls/etcd --transform 's/^server-//;s/^client/healthcheck-client/' \
+			server-ca.crt client.{crt,key}
+	else
+		host cp1 tar -cC /etc/kubernetes/pki/etcd ca.crt healthcheck-client.{crt,key}
+	fi
+}
+
 remember() {
 	mkdir -p "$before"
-	host cp1 tar -cC /etc/kubernetes/pki/etcd ca.crt healthcheck-client.{crt,key} | tar -xC "$BED" && hosts || return
+	client_of_etcd | tar -xC "$BED" && hosts || return
 	kubectl create namespace judge && kubectl create configmap marker && kubectl create secret generic marker || return
 	# A policy without pods. Flannel, which drills install on a bare cluster, would ignore it.
 	[ "$SHAPE" = bare ] || kubectl -n records create -f - <<-YAML || return
@@ -34,7 +43,7 @@ mark() {
 		kubectl patch secret marker -p "stringData: {key: '$(cat "$before/marker")'}"
 }
 
-# Each line has KIND/NAMESPACE/NAME and the content. Tokens expire, and a restart of pods loses nothing.
+# Each line has KIND/NAMESPACE/NAME and the content. Tokens expire, k3s lists its nodes, and a restart of pods loses nothing.
 list_objects() {
 	local kinds=namespaces,services,configmaps,secrets,serviceaccounts,pv,pvc,deployments,daemonsets,statefulsets,pdb
 	kinds+=,networkpolicies.networking.k8s.io,roles,rolebindings,clusterroles,clusterrolebindings
@@ -42,7 +51,7 @@ list_objects() {
 		kubectl get $kinds -A -o jsonpath='{range .items[*]}{.kind}/{.metadata.namespace}/{.metadata.name} {.spec}{.data}{.rules}{.subjects}{"\n"}{end}' &&
 			kubectl get crds -o name
 	} | sed -E '\,^(\w+/judge/(marker|judge-)|Secret/kube-system/(bootstrap-token-|kubeadm-certs)),d
-		s/"jws-kubeconfig-[^,]*,//g; s|"annotations":\{"kubectl.kubernetes.io/restartedAt":"[^"]*"\},||'
+		s/"jws-kubeconfig-[^,]*,//g; s/,"NodeHosts":"[^"]*"//; s|"annotations":\{"kubectl.kubernetes.io/restartedAt":"[^"]*"\},||'
 }
 
 lost() { grep -vxFf - "$before/$1"; } # the lines of a record that the input lacks
@@ -56,13 +65,18 @@ objects() {
 site_of() { host "$1" /opt/drill/site.sh state; }
 
 units_of() {
-	host "$1" sh -c 'for unit in ssh kubelet containerd $(! command -v dockerd >/dev/null || echo docker); do
-		echo $unit $(systemctl is-enabled $unit) $(systemctl is-active $unit)
+	host "$1" sh -c 'for unit in ssh kubelet containerd k3s k3s-agent $(! command -v dockerd >/dev/null || echo docker); do
+		echo $unit $(systemctl is-enabled $unit 2>/dev/null) $(systemctl is-active $unit)
 	done'
 }
 
 # The content of the authorities, and the mode and owner of all files. kubeadm init and join give sa.pub different modes.
 keys_of() {
+	if [ "$CLUSTER" = k3s ]; then
+		host "$1" sh -c 'cd /var/lib/rancher/k3s && find server/tls agent/*.crt -name "*ca.*" -o -name service.key 2>/dev/null | xargs -r md5sum
+			find agent/*.key agent/*.kubeconfig -printf "%m %u %p\n"'
+		return
+	fi
 	host "$1" sh -c 'cd /etc/kubernetes && find -H pki -name "*ca.*" -o -name "sa.*" | xargs -r md5sum
 		find -L pki *.conf /var/lib/kubelet/pki/kubelet-client-current.pem -type f ! -name sa.pub -printf "%m %u %p\n"'
 }
@@ -77,7 +91,7 @@ keys() {
 	for name in "${nodes[@]}"; do
 		same "changed files of $name" "$(keys_of "$name" | lost "$name.keys")" '' &&
 			same "keys on $name that all users can read" "$(host "$name" setpriv --reuid=65534 --regid=65534 --clear-groups \
-				grep -rlsE 'PRIVATE KEY|client-key-data' /etc/kubernetes /var/lib/kubelet/pki /tmp)" '' || return
+				grep -rlsE 'PRIVATE KEY|client-key-data' /etc/kubernetes /var/lib/kubelet/pki /etc/rancher /tmp)" '' || return
 	done
 }
 

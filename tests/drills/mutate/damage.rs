@@ -2,6 +2,7 @@
 
 use super::dice::{Dice, UNSET};
 use crate::{
+    k3s,
     nodes::repair::{FILL_DISK, FREE_DISK, START_SITE},
     site::Site,
 };
@@ -9,10 +10,27 @@ use crate::{
 /// Prints `OWNER FILE` for the files of each service and static pod, and for those that they name.
 const FILES: &str = r#"named() { grep -hoE '/(etc|var/lib)/[A-Za-z0-9_./-]+' "$@" | xargs -r ls -d 2>/dev/null || :; }
 list() { owner=$1; shift; for file in "$@" $(named "$@") $(named -s /dev/null $(named "$@")); do [ ! -f $file ] || echo $owner $file; done; }
-{ for unit in kubelet $(command -v dockerd >/dev/null && echo docker || echo containerd); do
-    list $unit $(systemctl show -P FragmentPath -P DropInPaths $unit) $(ls /etc/$unit/* 2>/dev/null)
+{ for unit in $units; do
+    list $unit $(systemctl show -P FragmentPath -P DropInPaths $unit) $(ls /etc/$unit/* /etc/rancher/*/config.yaml /etc/rancher/node/* 2>/dev/null)
 done
-for file in $(find /etc/kubernetes/manifests -name '*.yaml'); do list $(basename $file .yaml) $file; done; } | sort -u"#;
+for file in $(find /etc/kubernetes -path '*/manifests/*.yaml'); do list $(basename $file .yaml) $file; done; } | sort -u"#;
+
+/// The unit that runs the kubelet there.
+pub(super) fn kubelet(site: &Site, node: &str) -> &'static str {
+    if site.cluster.is_k3s() {
+        k3s::unit(node)
+    } else {
+        "kubelet"
+    }
+}
+
+fn units(site: &Site, node: &str) -> &'static str {
+    match (site.cluster.is_k3s(), site.is_old) {
+        (true, _) => k3s::unit(node),
+        (false, true) => "kubelet docker",
+        (false, false) => "kubelet containerd",
+    }
+}
 
 /// A cluster with other data, networks or tokens would not return after the undo.
 const IRREVERSIBLE: [&str; 7] = [
@@ -41,7 +59,7 @@ fn is_pod(owner: &str) -> bool {
 }
 
 fn program(owner: &str) -> String {
-    format!("{:.15}", owner.replace("docker", "dockerd"))
+    format!("{owner:.15}")
 }
 
 pub(super) fn stop(owner: &str) -> String {
@@ -89,13 +107,13 @@ impl Damage {
     }
 
     fn on(site: &Site, node: &str, dice: &mut Dice) -> Self {
-        let listed: String = site.sh(node, FILES);
+        let listed: String = site.sh(node, &format!("units='{}'\n{FILES}", units(site, node)));
         let files: Vec<(&str, &str)> = listed.lines().filter_map(|line| line.split_once(' ')).collect();
         let (owner, file) = dice.pick(&files);
         match dice.below(12) {
             0 => Self::new(
                 FILL_DISK.to_owned(),
-                format!("{FREE_DISK}; {}", start("kubelet")),
+                format!("{FREE_DISK}; {}", start(kubelet(site, node))),
                 "/run is full".to_owned(),
             ),
             1 => {
@@ -103,7 +121,10 @@ impl Damage {
                 Self::new(stop(unit), start(unit), format!("{unit} is stopped"))
             }
             2 => {
-                let signal = |name: &str| format!("pkill -{name} -x {} || :", program(owner));
+                let signal = |name: &str| match is_pod(owner) {
+                    true => format!("pkill -{name} -x {} || :", program(owner)),
+                    false => format!("systemctl kill --kill-whom=main -s {name} {owner} || :"),
+                };
                 Self::new(signal("STOP"), signal("CONT"), owner.to_owned())
             }
             3 | 4 => Self::port(site, node, dice),
@@ -165,11 +186,16 @@ impl Damage {
     fn port(site: &Site, node: &str, dice: &mut Dice) -> Self {
         let sockets: String = site.sh(
             node,
-            r#"ss -Htanp | awk '/"(kubelet|etcd|kube-[acs])/ { split($6, name, "\""); port = $1 == "LISTEN" ? $4 : $5
+            r#"ss -Htanp | awk '/"(kubelet|etcd|kube-[acs]|k3s)/ { split($6, name, "\""); port = $1 == "LISTEN" ? $4 : $5
                 sub(/.*:/, "", port); if (port + 0 < 30000 && ($1 == "LISTEN" || $4 ~ /:[3-6]....$/)) print $1, name[2], port }' | sort -u"#,
         );
         let words: Vec<&str> = dice.pick(&Vec::from_iter(sockets.lines())).split(' ').collect();
-        let (owner, port) = (words[1], words[2]);
+        let owner: &str = if site.cluster.is_k3s() {
+            k3s::unit(node)
+        } else {
+            words[1]
+        };
+        let port: &str = words[2];
         if words[0] == "LISTEN" {
             let listen: String =
                 format!("systemd-run -u squatter -p Restart=always socat TCP-LISTEN:{port},fork,reuseaddr /dev/null");
@@ -186,7 +212,7 @@ impl Damage {
         let rule: String = format!("OUTPUT -p tcp --dport {port} -j {}", dice.pick(&["DROP", "REJECT"]));
         Self::new(
             format!("iptables -I {rule}"),
-            format!("iptables -D {rule}; {}", start("kubelet")),
+            format!("iptables -D {rule}; {}", start(kubelet(site, node))),
             format!("port {port}"),
         )
     }

@@ -132,7 +132,10 @@ fn follow(site: &Site, damage: &Damage, first: &Ran) -> bool {
         let is_pasted: bool = !hint.contains("EDITOR") && site.try_follow(hint);
         if hint.contains("systemctl reboot") {
             site.await_boot(node);
-            site.pull_images(node);
+            // k3s imports its images at a start.
+            if !site.cluster.is_k3s() {
+                site.pull_images(node);
+            }
             return true;
         }
         is_pasted

@@ -29,8 +29,13 @@ pub fn first_hint(ran: &Ran) -> &str {
 impl Site {
     /// After a step that has stopped containerd, and ends with a reboot.
     pub fn await_boot(&self, node: &str) {
-        let lines: &str = "for unit in containerd ssh site; do systemctl is-active $unit; done";
-        until("the boot", || self.try_sh(node, lines).code == Some(0));
+        let runtime: &str = if self.cluster.is_k3s() {
+            crate::k3s::unit(node)
+        } else {
+            "containerd"
+        };
+        let lines: String = format!("for unit in {runtime} ssh site; do systemctl is-active $unit; done");
+        until("the boot", || self.try_sh(node, &lines).code == Some(0));
     }
 
     /// The hosts have no registry, so the other worker stands for it.

@@ -1,0 +1,182 @@
+//! The servers of k3s, and their etcd.
+
+use testsupport::Ran;
+
+use super::{CONFIG, DATA, step_for};
+use crate::{
+    nodes::{errors::first_hint, reboot::rebooting},
+    site::{Site, plugins, until},
+};
+
+const RESET: &str = "--cluster-reset";
+const EXPIRE: &str =
+    "openssl x509 -in server-client.crt -CA server-ca.crt -CAkey server-ca.key -days -1 >/run/expired.crt
+cat /run/expired.crt server-ca.crt >server-client.crt";
+
+fn recover(site: &Site) -> Ran {
+    let ran: Ran = site.incident("etcd-status recover --sudo", "--yes");
+    ran.says_nothing_of(RESET);
+    ran
+}
+
+pub fn stopped(site: &Site) {
+    let servers: Vec<&str> = site.control_plane();
+    // It saves the names of the nodes.
+    site.run("etcd-status --sudo").expect(0);
+    site.on_each(&servers, "systemctl disable --now k3s");
+    site.run("etcd-status --sudo")
+        .expect(1)
+        .says("LOST")
+        .says("k3s is stopped")
+        .says_nothing_of("0 of 0");
+    recover(site).expect(0).says("k3s started").says("k3s enabled");
+    site.works_at_once();
+
+    if let [_, second, _] = servers[..] {
+        site.sh(second, "systemctl stop k3s");
+        site.evacuate(&format!("{second} --repair --yes"))
+            .expect(4)
+            .says("etcd-status recover");
+        recover(site).expect(0).says("OK 3/3");
+        return;
+    }
+    site.sh("cp1", &format!("systemctl stop k3s; mv {DATA}/server/db {DATA}/db"));
+    step_for(&recover(site).expect(4), "server/db has no database");
+    site.sh("cp1", &format!("mv -T {DATA}/db {DATA}/server/db"));
+    recover(site).expect(0);
+}
+
+pub fn wrong_settings(site: &Site) {
+    let last: &str = site.control_plane().pop().unwrap();
+    site.run("etcd-status --sudo").expect(0);
+    for (lines, cause, place) in [
+        (
+            "kube-apiserver-arg:\\n  - v=1\\n  - insecure-port=0",
+            "does not know a flag",
+            "- insecure-port=0",
+        ),
+        (
+            "kube-scheduler-arg: port=0",
+            "does not know a flag",
+            "kube-scheduler-arg: port=0",
+        ),
+        ("flannel-iface: ens9", "has no interface ens9", "flannel-iface: ens9"),
+    ] {
+        site.break_k3s(last, &format!("printf '{lines}\\n' >>{CONFIG}"));
+        let ran: Ran = recover(site).expect(4);
+        site.run("etcd-status --sudo")
+            .expect(1)
+            .says(place)
+            .says_nothing_of("systemctl start");
+        site.follow(step_for(ran.says(place), cause));
+        recover(site).expect(0);
+    }
+}
+
+pub fn snapshot_and_defrag(site: &Site) {
+    site.run("etcd-status")
+        .expect(1)
+        .says("kubectl etcd-status --sudo")
+        .says_nothing_of("--cacert");
+    site.run("etcd-status snapshot save etcd.db --sudo").expect(0);
+    site.run("etcd-status snapshot verify etcd.db").expect(0);
+    site.admin(
+        "export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=healthcheck-client.crt ETCDCTL_KEY=healthcheck-client.key
+        etcd() { etcdctl --endpoints=https://10.77.0.11:2379 --command-timeout=60s \"$@\"; }
+        rm etcd.db; for _ in $(seq 10); do head -c 1500000 /dev/zero | etcd put large; done; etcd del large
+        etcd compaction --physical $(etcd get large -w fields | sed -n 's/^.Revision. : //p')",
+    );
+    until("free space", || {
+        site.run("etcd-status defrag --sudo --dry-run=client")
+            .stdout
+            .matches("defragmented")
+            .count()
+            == 3
+    });
+    let ran: Ran = site.run("etcd-status defrag --sudo --yes").expect(0);
+    assert_eq!(ran.stdout.matches("defragmented").count(), 3);
+}
+
+pub fn rolling_reboot(site: &Site) {
+    rebooting(site, "cp1 cp2 cp3", || {
+        site.evacuate("cp1 cp2 cp3 --reboot --yes").expect(0);
+    });
+}
+
+pub fn certificates(site: &Site) {
+    let serials = || {
+        site.on_each(
+            &site.control_plane(),
+            &format!("openssl x509 -noout -serial <{DATA}/server/tls/etcd/client.crt"),
+        )
+    };
+    let before: Vec<String> = serials();
+    site.may_change("k3s-serving");
+    site.follow(first_hint(
+        &site.run("etcd-status recover --renew-certs --sudo").expect(3),
+    ));
+    assert!(serials().iter().zip(&before).all(|(new, old)| new != old));
+    site.holds("etcd api nodes");
+
+    site.sh("cp2", &format!("cd {DATA}/server/tls/etcd; {EXPIRE}"));
+    site.follow(&hint_with(
+        &site.run("etcd-status --sudo").expect(1),
+        "certificate rotate",
+    ));
+    recover(site).expect(0);
+}
+
+/// The operator works on the server, without SSH.
+pub fn on_the_server(site: &Site) {
+    site.install("cp1", plugins().join("kubectl-etcd_status"), "kubectl-etcd_status");
+    site.sh("cp1", "systemctl stop k3s");
+    let line: &str = "env -i PATH=$PATH HOME=/root KUBECONFIG=/etc/rancher/k3s/k3s.yaml /usr/bin/kubectl etcd-status recover --sudo --yes";
+    site.try_sh("cp1", line).expect(0).says("k3s started");
+}
+
+/// Two of three servers are lost, and return after the reset. Then all go back to a snapshot.
+pub fn reset_and_restore(site: &Site) {
+    site.spend("");
+    site.may_change("k3s-serving|k3s-etcd-snapshots");
+    site.run("etcd-status --sudo").expect(0);
+    for lost in ["cp1", "cp3"] {
+        site.cluster.host(lost).power_off();
+    }
+    site.broken("etcd");
+    let ran: Ran = site.run("etcd-status recover --sudo --yes").expect(3);
+    ["1. ", "2. "]
+        .iter()
+        .for_each(|step| site.follow(&hint_with(&ran, step)));
+    for lost in ["cp1", "cp3"] {
+        site.power_on(lost);
+        site.sh(lost, hint_with(&ran, "3. ").split('\'').nth(1).unwrap());
+    }
+    site.holds("etcd api nodes");
+
+    site.run("etcd-status snapshot save etcd.db --sudo").expect(0);
+    site.admin("kubectl create configmap later");
+    let ran: Ran = site.run("etcd-status recover --from=etcd.db --sudo").expect(3);
+    let first: String = hint_with(&ran, "1. copy etcd.db to /root/restore.db on node ");
+    let address = site.cluster.host(first.rsplit(' ').next().unwrap()).address();
+    site.admin(&format!("ssh {address} sudo tee /root/restore.db <etcd.db >/dev/null"));
+    ["2. ", "3. ", "4. "]
+        .iter()
+        .for_each(|step| site.follow(&hint_with(&ran, step)));
+    recover(site).expect(0);
+    assert!(site.cluster.get("configmap/later").is_null());
+}
+
+#[track_caller]
+fn hint_with(ran: &Ran, words: &str) -> String {
+    let text: String = ran.text();
+    let mut hints = text.lines().filter_map(|line| line.trim().strip_prefix("hint: "));
+    let is_step: bool = words.starts_with(|c: char| c.is_ascii_digit());
+    let fits = |hint: &&str| {
+        if is_step {
+            hint.starts_with(words)
+        } else {
+            hint.contains(words)
+        }
+    };
+    hints.find(fits).expect(words).to_owned()
+}
