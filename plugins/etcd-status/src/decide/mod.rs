@@ -69,8 +69,8 @@ impl Diagnosis {
         if margin.voters == 0 {
             // Only a cluster without etcd has another verdict.
             let text: &str = match self.verdict {
-                Verdict::Ok => "k3s answers, and uses no etcd",
-                Verdict::Lost => "k3s does not run, and uses no etcd",
+                Verdict::Ok => "k3s answers, and has no embedded etcd",
+                Verdict::Lost => "k3s does not run, and has no embedded etcd",
                 _ => "cannot query any member",
             };
             return text.to_owned();
