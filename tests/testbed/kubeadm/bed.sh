@@ -206,7 +206,9 @@ inside() {
 	ip address add 10.77.0.1/24 dev br0
 	ip link set br0 up
 	[ ! -e /proc/sys/net/bridge/bridge-nf-call-iptables ] || echo 0 >/proc/sys/net/bridge/bridge-nf-call-iptables
-	chroot "$IMAGE/root" /usr/sbin/haproxy -db -f /etc/haproxy/testbed.cfg >"$BED/logs/haproxy.log" 2>&1 &
+	# k3s answers nothing else to an anonymous client.
+	READY=$([ "$CLUSTER" = k3s ] && echo /ping || echo /readyz) \
+		chroot "$IMAGE/root" /usr/sbin/haproxy -db -f /etc/haproxy/testbed.cfg >"$BED/logs/haproxy.log" 2>&1 &
 	# The world outside of the cluster: a name server, and the web server outside.test behind the default route.
 	ip address add 192.0.2.80/32 dev lo
 	"$BIN/coredns" -conf "$here/files/Corefile" >"$BED/logs/dns.log" 2>&1 &
