@@ -40,7 +40,7 @@ pub static DRILLS: &[Drill] = &[
     drill("empty-settings", "old-single", nodes::repair::empty_configuration),
     drill("rejoin-in-vain", "single", nodes::repair::rejoin),
     drill("mistaken-init", "single", nodes::repair::mistaken_init),
-    drill("full-disk", "new-single", nodes::images::full_disk),
+    drill("full-disk", "new-single k3s-single", nodes::images::full_disk),
     drill("rhel-tools", "new-single", nodes::kept::tools_of_rhel),
     drill("dead-node", ALL, nodes::drain::dead),
     drill("probe", ALL, network::doctor::probe),

@@ -30,7 +30,7 @@ impl Reading {
         if kubelet.exists() && (kubelet.is_active() || self.entry(KUBECONFIG)?.exists()) {
             return None;
         }
-        let examined = Bundle::ALL.into_iter().filter(|bundle| bundle.is_examined);
+        let examined = Bundle::ALL.iter().copied().filter(|bundle| bundle.is_examined);
         let all = examined.flat_map(|bundle| [Role::Agent, Role::Server].map(|role| Bundled { bundle, role }));
         let present = all.filter_map(|one| Some((one, self.unit(one.unit().name()).filter(|unit| unit.exists())?)));
         let is_enabled = |unit: Unit<'_>| unit.get("UnitFileState") == "enabled";

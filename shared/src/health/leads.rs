@@ -132,7 +132,7 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
         };
         found.retain(|one| match &one.own {
             own if is_kubeconfig => one.is_slip() || own.as_ref().is_some_and(|own| own.key == "server"),
-            _ if fits_resolver(case.own, one) => false,
+            _ if fits_resolver(case.own, one) || is_of_first_server(case, one) => false,
             Some(own) if source == DEFAULTS => !is_choice(own) && (own.key != "image" || one.is_slip()),
             // kubeadm fills it in on each node.
             Some(own) if own.key == "containerRuntimeEndpoint" => case.peer().is_some(),
@@ -148,6 +148,12 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     };
     all.sort_by_cached_key(|one| Reverse((changed(&one.file).unwrap_or(i64::MAX), one.is_slip(), one.own.is_some())));
     all
+}
+
+/// The first server of a bundle joins no other one.
+fn is_of_first_server(case: &Case<'_>, difference: &Difference) -> bool {
+    let settings: Vec<&Setting> = difference.own.iter().chain(&difference.usual).collect();
+    case.own.has_embedded_etcd() && matches!(settings[..], [only] if only.key == "server")
 }
 
 /// Whether only `resolvConf` differs, and the node has the one that it needs. Nodes can have different resolvers.

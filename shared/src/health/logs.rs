@@ -33,6 +33,9 @@ const FAILURES: [&str; 10] = [
 /// Parts of the lines with which a bundle ends.
 const ENDINGS: [&str; 3] = ["level=fatal", "Shutdown request received", "panic: "];
 
+/// Parts of its lines about pods, about answers to clients, and about modules that its unit only tries to load.
+const BESIDE_THE_POINT: [&str; 3] = [" pod=", "Sending HTTP/", "modprobe: "];
+
 /// When a file of a part has last changed, or a unit before it has started.
 pub(super) fn last_change(own: &Reading, part: Part) -> i64 {
     let named = inputs(own, part).into_iter().map(|input| input.path);
@@ -105,7 +108,7 @@ fn of_bundle(own: &Reading, part: Part, changed: i64) -> Vec<String> {
         None => started,
     };
     let mut lines: Vec<String> = journal(own, part.name(), since)
-        .filter(|line| !line.contains(" pod="))
+        .filter(|line| !BESIDE_THE_POINT.iter().any(|words| line.contains(words)))
         .collect();
     lines.sort_by_key(|line| ENDINGS.iter().any(|words| line.contains(words)) && !line.contains("context canceled"));
     if lines.last().is_some_and(|line| line.contains("containerd exited")) {

@@ -21,6 +21,7 @@ mod parts;
 mod proofs;
 mod reading;
 mod repair;
+mod running;
 mod settings;
 mod steps;
 mod stored;

@@ -1,6 +1,7 @@
 //! Readings that nodes of the drills have given, and variants of them.
 
 mod follow;
+mod k3s;
 mod other_clusters;
 #[cfg(target_os = "linux")]
 mod scripts;

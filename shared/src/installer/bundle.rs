@@ -1,5 +1,7 @@
 //! Installers whose one unit runs all parts of a node: k3s and RKE2.
 
+use std::collections::BTreeMap;
+
 /// What a node of such an installer is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
@@ -37,6 +39,10 @@ pub struct Bundle {
     pub stop: &'static str,
     /// The port at which a server lets other nodes join.
     pub join_port: u16,
+    /// The annotation of a Node that has its arguments as JSON, with those of its settings. The first one is its role.
+    pub arguments: &'static str,
+    /// The annotation by which it finds the member of etcd when a Node is deleted.
+    pub member_name: &'static str,
     /// The scripts that remove it, for a server and for an agent.
     removals: [&'static str; 2],
     /// Whether the diagnosis examines its nodes. That needs drills with the real program.
@@ -56,6 +62,8 @@ pub const K3S: Bundle = Bundle {
     loss_of_removal: "the data of local volumes",
     stop: "systemctl stop k3s",
     join_port: 6443,
+    arguments: "k3s.io/node-args",
+    member_name: "etcd.k3s.cattle.io/node-name",
     removals: ["k3s-uninstall.sh", "k3s-agent-uninstall.sh"],
     is_examined: true,
 };
@@ -73,12 +81,15 @@ pub const RKE2: Bundle = Bundle {
     loss_of_removal: "etcd snapshots, /etc/cni and /opt/cni/bin",
     stop: "rke2-killall.sh",
     join_port: 9345,
+    arguments: "rke2.io/node-args",
+    member_name: "etcd.rke2.cattle.io/node-name",
     removals: ["rke2-uninstall.sh", "rke2-uninstall.sh"],
     is_examined: false,
 };
 
 impl Bundle {
-    pub(crate) const ALL: [&Self; 2] = [&K3S, &RKE2];
+    /// All that are known.
+    pub const ALL: &[&Self] = &[&K3S, &RKE2];
     /// That of its containerd.
     pub(crate) const SOCKET: &str = "/run/k3s/containerd/containerd.sock";
     /// The beginning of its pause image, which each sandbox runs. Only its makers can publish an image with this name.
@@ -102,13 +113,33 @@ impl Bundle {
     /// By the version of a kubelet or an API server: `v1.35.1+k3s1`.
     pub fn of_version(version: &str) -> Option<&'static Self> {
         let is_named = |bundle: &&Self| version.contains(&format!("+{}", bundle.program));
-        Self::ALL.into_iter().find(is_named)
+        Self::ALL.iter().copied().find(is_named)
     }
 
     /// By the name of one of its units.
     pub fn of_unit(unit: &str) -> Option<&'static Self> {
         let has_unit = |bundle: &&Self| [bundle.server_unit, bundle.agent_unit].contains(&unit);
-        Self::ALL.into_iter().find(has_unit)
+        Self::ALL.iter().copied().find(has_unit)
+    }
+
+    /// By a path below its data, which can have been moved.
+    pub(crate) fn of_path(path: &str) -> Option<&'static Self> {
+        let has_folder = |bundle: &&Self| path.contains(&format!("/{}/", bundle.program));
+        Self::ALL.iter().copied().find(has_folder)
+    }
+
+    /// By the annotations of a Node.
+    pub fn role(&self, annotations: &BTreeMap<String, String>) -> Option<Role> {
+        match annotations.get(self.arguments)?.split('"').nth(1)? {
+            "server" => Some(Role::Server),
+            "agent" => Some(Role::Agent),
+            _ => None,
+        }
+    }
+
+    /// Whether it is the name of its process, which adds its role once it runs.
+    pub fn is_process(&self, name: &str) -> bool {
+        matches!(name.strip_prefix(self.program), Some("" | "-server" | "-agent"))
     }
 
     /// Without `.service`.

@@ -29,13 +29,8 @@ const RUNTIMES: [(&str, &str); 4] = [
     ("containerd.", "containerd"),
 ];
 
-/// A part of the path of a kubelet's kubeconfig, and the installer that puts it there.
-const DISTRIBUTIONS: [(&str, &str); 4] = [
-    ("/k3s/", "k3s"),
-    ("/rke2/", "RKE2"),
-    ("/k0s/", "k0s"),
-    ("/microk8s/", "MicroK8s"),
-];
+/// A part of the path of a kubelet's kubeconfig, and an installer without a description that puts it there.
+const DISTRIBUTIONS: [(&str, &str); 2] = [("/k0s/", "k0s"), ("/microk8s/", "MicroK8s")];
 
 pub(crate) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| {
     [
@@ -114,7 +109,9 @@ impl Machine {
 
     /// The installer of its kubelet, unless that is kubeadm or unknown: `k3s`.
     pub fn distribution(&self) -> Option<&'static str> {
-        named(&DISTRIBUTIONS, self.kubeconfig.as_ref()?)
+        let path: &str = self.kubeconfig.as_ref()?;
+        let bundle: Option<&str> = crate::installer::Bundle::of_path(path).map(|bundle| bundle.name);
+        bundle.or_else(|| named(&DISTRIBUTIONS, path))
     }
 }
 

@@ -9,8 +9,8 @@ use crate::{
 };
 
 const RESET: &str = "--cluster-reset";
-const EXPIRE: &str =
-    "openssl x509 -in server-client.crt -CA server-ca.crt -CAkey server-ca.key -days -1 >/run/expired.crt
+const EXPIRE: &str = "openssl x509 -x509toreq -copy_extensions copy -in server-client.crt -signkey server-client.key |
+    openssl x509 -req -copy_extensions copy -CA server-ca.crt -CAkey server-ca.key -days -1 >/run/expired.crt
 cat /run/expired.crt server-ca.crt >server-client.crt";
 
 fn recover(site: &Site) -> Ran {
@@ -51,7 +51,7 @@ pub fn wrong_settings(site: &Site) {
     site.run("etcd-status --sudo").expect(0);
     for (lines, cause, place) in [
         (
-            "kube-apiserver-arg:\\n  - v=1\\n  - insecure-port=0",
+            "kube-apiserver-arg:\\n  - event-ttl=2h\\n  - insecure-port=0",
             "does not know a flag",
             "- insecure-port=0",
         ),
@@ -119,10 +119,7 @@ pub fn certificates(site: &Site) {
     site.holds("etcd api nodes");
 
     site.sh("cp2", &format!("cd {DATA}/server/tls/etcd; {EXPIRE}"));
-    site.follow(&hint_with(
-        &site.run("etcd-status --sudo").expect(1),
-        "certificate rotate",
-    ));
+    site.follow(&hint_with(&site.run("etcd-status --sudo").expect(1), "on node cp2"));
     recover(site).expect(0);
 }
 

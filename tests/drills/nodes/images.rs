@@ -3,7 +3,10 @@
 use testsupport::{Live, add_images};
 
 use super::evacuate;
-use crate::site::{Site, until};
+use crate::{
+    k3s,
+    site::{Site, until},
+};
 
 /// Only `old` is unused and can be pulled again. The registry runs on the node, and ends before the prune.
 const DOCKER_IMAGES: &str =
@@ -104,28 +107,34 @@ pub fn interrupted(site: &Site) {
 }
 
 /// Gives containerd a small disk of its own. The layers that containers use stay where they are.
-const SMALL_DISK: &str = "systemctl stop containerd; layers=io.containerd.snapshotter.v1.overlayfs
-mkdir -p /srv/disk; mount --bind /var/lib/containerd /srv/disk; mount --make-private /srv/disk
-mount -t tmpfs -o size=1g none /var/lib/containerd; cd /var/lib/containerd
-tar -cC /srv/disk --exclude=$layers . | tar -x; mkdir $layers; mount --bind /srv/disk/$layers $layers; systemctl start containerd";
-const LARGE_DISK: &str = "systemctl stop containerd; cp -a /var/lib/containerd/*.bolt /srv/disk; umount -l /var/lib/containerd /srv/disk; systemctl start containerd";
+const SMALL_DISK: &str = "systemctl stop $unit; layers=io.containerd.snapshotter.v1.overlayfs
+mkdir -p /srv/disk; mount --bind $data /srv/disk; mount --make-private /srv/disk
+mount -t tmpfs -o size=1g none $data; cd $data
+tar -cC /srv/disk --exclude=$layers . | tar -x; mkdir $layers; mount --bind /srv/disk/$layers $layers; systemctl start $unit";
+const LARGE_DISK: &str =
+    "systemctl stop $unit; cp -a $data/*.bolt /srv/disk; umount -l $data /srv/disk; systemctl start $unit";
 
 pub fn full_disk(site: &Site) {
     for (node, line) in [
         ("w1", evacuate("w1 --repair --yes")),
         ("cp1", site.etcd_line("recover --yes")),
     ] {
-        site.sh(node, SMALL_DISK);
+        // The containerd of k3s ends with the kubelet.
+        let (unit, data, stop): (&str, &str, &str) = match site.cluster.is_k3s() {
+            true => (k3s::unit(node), "/var/lib/rancher/k3s/agent/containerd", ":"),
+            false => ("containerd", "/var/lib/containerd", "systemctl stop kubelet"),
+        };
+        let sh = |lines: &str| site.sh(node, &format!("unit={unit} data={data}\n{lines}"));
+        sh(SMALL_DISK);
         add_images(|words| site.cluster.host(node).command(words), &["large", "old"]);
-        site.sh(
-            node,
-            "cd /var/lib/containerd; systemctl stop kubelet; cat /dev/zero >filler || truncate -s -2M filler",
-        );
+        sh(&format!(
+            "cd $data; {stop}; cat /dev/zero >filler || truncate -s -2M filler"
+        ));
         site.run(&format!("{line} --keep-image=old"))
             .expect(0)
-            .says("the disk at /var/lib/containerd is full")
+            .says(&format!("the disk at {data} is full"))
             .says("pruned: 1 image of");
         site.sh(node, "ctr -n k8s.io images ls -q | grep /old");
-        site.sh(node, LARGE_DISK);
+        sh(LARGE_DISK);
     }
 }

@@ -14,9 +14,6 @@ use crate::{
     survey::{Component, Pod},
 };
 
-/// The arguments with which k3s runs, as JSON. The first one is its role.
-const ARGUMENTS: &str = "k3s.io/node-args";
-
 #[derive(Clone, Copy)]
 pub(super) enum Runner<'a> {
     Pod(&'a Pod),
@@ -24,11 +21,7 @@ pub(super) enum Runner<'a> {
 }
 
 pub(super) fn k3s_role(node: &ClusterNode) -> Option<Role> {
-    match node.annotations.get(ARGUMENTS)?.split('"').nth(1)? {
-        "server" => Some(Role::Server),
-        "agent" => Some(Role::Agent),
-        _ => None,
-    }
+    K3S.role(&node.annotations)
 }
 
 impl<'a> Scene<'a> {
@@ -36,7 +29,7 @@ impl<'a> Scene<'a> {
     pub(super) fn flannel(&self, node: &Node<'_>) -> Option<Runner<'a>> {
         let in_k3s = || {
             let role: Role = self.k3s_without_agents(node.object?)?;
-            let runs: bool = node.local.processes.iter().any(|one| one.name.starts_with(K3S.program));
+            let runs: bool = node.local.processes.iter().any(|one| K3S.is_process(&one.name));
             let is_used: bool = used(node.local).any(|plugin| plugin.kind == "flannel");
             (runs && is_used && node.has_all_facts()).then_some(Runner::K3s(role))
         };

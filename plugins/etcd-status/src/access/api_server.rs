@@ -9,6 +9,7 @@ use upkeep::client::Connection;
 use super::{FORWARDED_REQUEST, MAX_PODS, last_look};
 use crate::{
     decide::{ROLE, ssh_command},
+    facts::NO_PODS,
     facts::{AccessError, Facts, LastLook},
     gather::{Clients, Collector, kubernetes},
 };
@@ -58,7 +59,7 @@ pub async fn facts(connection: &Connection, mut collector: Collector, clock: Ins
 
 /// Why there is no list of pods.
 pub fn reason(connection: &Connection, error: &kube::Error) -> String {
-    format!("cannot list the etcd pods: {}", connection.explain(error))
+    format!("{NO_PODS}{}", connection.explain(error))
 }
 
 /// An API server whose etcd has no quorum returns timeouts or Forbidden.

@@ -71,14 +71,15 @@ impl Runner<'_> {
             self.ui.status("nothing to do");
         }
         self.ui.data(&render::verdict(diagnosis));
-        if self.operation.is_recovery() || has_failed {
-            self.show_findings();
-        }
+        let has_hints: bool = (self.operation.is_recovery() || has_failed) && self.show_findings();
         self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));
         if has_failed && !self.look.facts.lacks_etcd() {
-            Err(rest
-                .reworded(|_| "etcd has problems that this command does not repair".to_owned())
-                .hint("follow the hints above"))
+            let error: Error = rest.reworded(|_| "etcd has problems that this command does not repair".to_owned());
+            Err(if has_hints {
+                error.hint("follow the hints above")
+            } else {
+                error
+            })
         } else if has_failed || !rest.causes().is_empty() {
             Err(rest)
         } else if self.operation.is_recovery() {
@@ -107,18 +108,27 @@ impl Runner<'_> {
         }
     }
 
-    pub(super) fn show_findings(&self) {
+    /// Returns whether one has a hint.
+    pub(super) fn show_findings(&self) -> bool {
+        // The member inside of a server that restarts comes and goes, so the warnings are its effects.
+        let mut locals = self.look.facts.machines.iter().flat_map(|machine| &machine.local);
+        let has_cause: bool = self.operation.is_recovery() && locals.any(|local| local.is_broken_server());
+        let hidden: Level = if has_cause { Level::Warn } else { Level::Info };
         let findings = self
             .look
             .diagnosis
             .causes_first(&self.look.facts)
             .into_iter()
             // The error of the run has the broken links.
-            .filter(|finding| finding.level > Level::Info && finding.id != "N1")
+            .filter(|finding| finding.level > hidden && finding.id != "N1")
             .filter(|finding| {
                 self.look.facts.kubernetes.is_some() || !self.operation.is_recovery() || !outage::can_wait(finding)
             });
-        findings.for_each(|finding| self.ui.paragraph(&self.ui.styles().finding(finding, 8)));
+        let findings = Vec::from_iter(findings);
+        for finding in &findings {
+            self.ui.paragraph(&self.ui.styles().finding(finding, 8));
+        }
+        findings.iter().any(|finding| finding.hint.is_some())
     }
 
     /// Adds the first broken link of each node.

@@ -1,5 +1,8 @@
 //! The commands of installers other than kubeadm, and of programs that manage the members.
 
+use std::collections::BTreeSet;
+
+use upkeep::health::methods::{on_node, on_nodes};
 use upkeep::{
     installer::{Job, KUBESPRAY},
     ui::{command, quoted},
@@ -103,6 +106,19 @@ pub fn certificates(layout: Layout) -> String {
             by_playbook(layout, Job::RenewEtcd).map_or_else(|| hint.to_owned(), |how| format!("{hint}; {how}"))
         }
     }
+}
+
+/// The same if the nodes are known.
+pub fn certificates_on(layout: Layout, nodes: &BTreeSet<&str>) -> String {
+    let Some(bundle) = layout.distribution() else {
+        return certificates(layout);
+    };
+    let names: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
+    let order: &str = if names.len() > 1 { "one after another, " } else { "" };
+    format!(
+        "{order}{}",
+        on_nodes(&on_node("", &bundle.renewal(Some("etcd"))), "", &names)
+    )
 }
 
 /// Most units of etcd come from Kubespray. The hint names it, so that other users can ignore it.

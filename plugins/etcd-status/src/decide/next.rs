@@ -62,7 +62,9 @@ impl Diagnosis {
             Verdict::Split => return None,
             _ if has_alarm(Alarm::Corrupt) || has(&["H1"]) => return None,
             Verdict::Lost | Verdict::ReadOnly => "recover",
-            _ if can_repair_nodes && has(&["N1", "M12", "L1", "C1", "C3", "C4"]) => "recover",
+            _ if can_repair_nodes && has(&["N1", "M12", "L1"]) => "recover",
+            // k3s issues its certificates itself.
+            _ if can_repair_nodes && facts.layout() != Layout::K3s && has(&["C1", "C3", "C4"]) => "recover",
             _ if has(&["M1"]) && Owner::of(facts, &self.rows).is_none() => "recover",
             _ if has(&["D3"]) => "usage",
             Verdict::Ok if has(&["D1", "D2", "D4"]) => "defrag",

@@ -17,8 +17,13 @@ pub fn of(facts: &Facts) -> Option<String> {
         let fault = machine.local.as_ref().ok()?.control_plane.fault()?;
         (fault.link <= Link::Access).then_some((&machine.node, fault))
     })?;
+    let scope: &str = if facts.lacks_etcd() {
+        ""
+    } else {
+        ". The next line is only about etcd."
+    };
     Some(format!(
-        "the API server does not answer; on node {node}, {}. The next line is only about etcd.",
+        "the API server does not answer; on node {node}, {}{scope}",
         fault.summary
     ))
 }

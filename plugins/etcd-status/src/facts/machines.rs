@@ -159,6 +159,11 @@ impl Local {
         self.pod.as_ref().map_or(by_files, |pod| pod.layout.min(by_files))
     }
 
+    /// Whether it is a server of k3s with a broken link. That is the cause of all that its etcd shows, and N1 has it.
+    pub(crate) fn is_broken_server(&self) -> bool {
+        self.is_k3s() && self.control_plane.fault().is_some()
+    }
+
     /// Whether it is a server of k3s, which the diagnosis examines.
     pub(crate) fn is_k3s(&self) -> bool {
         self.is_root && self.layout() == Layout::K3s

@@ -29,6 +29,9 @@ pub use self::{
     usage::{Resource, Usage},
 };
 
+/// How an [`AccessError`] begins if the API server gives no list of pods.
+pub(crate) const NO_PODS: &str = "cannot list the etcd pods: ";
+
 /// Everything that was read for one status.
 #[derive(Debug, Clone, Default)]
 pub struct Facts {

@@ -1,13 +1,11 @@
 //! Whether a CNI runs on a node: as its own process, or inside that of K3s.
 
+use upkeep::installer::{K3S, Role};
+
 use crate::{
     catalogue::Entry,
     facts::{Cluster, Local, Process},
 };
-
-const K3S: [&str; 3] = ["k3s", "k3s-server", "k3s-agent"];
-/// The arguments with which K3s runs, as JSON. They include those of its configuration file.
-const ARGUMENTS: &str = "k3s.io/node-args";
 
 /// The process in which the CNI runs.
 pub fn process_of<'a>(entry: &Entry, local: &'a Local, cluster: &Cluster) -> Option<&'a Process> {
@@ -20,14 +18,14 @@ pub fn process_of<'a>(entry: &Entry, local: &'a Local, cluster: &Cluster) -> Opt
     local
         .processes
         .iter()
-        .find(|process| entry.processes.contains(&process.name) || K3S.contains(&process.name.as_str()) && is_in_k3s())
+        .find(|process| entry.processes.contains(&process.name) || K3S.is_process(&process.name) && is_in_k3s())
 }
 
 /// Servers decide for all nodes. All have to agree, so that no single node can have a running CNI removed.
 fn is_set(setting: &str, local: &Local, cluster: &Cluster) -> bool {
-    let arguments = cluster.nodes.iter().filter_map(|node| node.annotations.get(ARGUMENTS));
-    let mut servers = arguments
-        .filter(|arguments| arguments.starts_with("[\"server\""))
+    let mut servers = (cluster.nodes.iter())
+        .filter(|node| K3S.role(&node.annotations) == Some(Role::Server))
+        .filter_map(|node| node.annotations.get(K3S.arguments))
         .peekable();
     match servers.peek() {
         Some(_) => servers.all(|arguments| has(arguments, setting)),

@@ -20,7 +20,8 @@ if [ ! -e /opt/site ]; then
 	install -Dt /opt/site /bin/busybox
 	echo mine | tee /etc/kubernetes/audit.yaml >/etc/cni/net.d/README
 fi
-for chain in SITE KUBE-MINE; do
+# The installation of k3s deletes all chains whose names begin with KUBE-.
+for chain in SITE $([ -d /opt/k3s ] || echo KUBE-MINE); do
 	iptables -w -N $chain
 	iptables -w -A $chain -s 192.0.2.7 -j DROP
 	iptables -w -A INPUT -j $chain

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     decide::Verdict,
-    facts::{PROXY, Sample, Via},
+    facts::{Layout, NO_PODS, PROXY, Sample, Via},
 };
 
 /// What grants access to the pods of etcd.
@@ -23,7 +23,12 @@ pub const ROLE: &str = "ask a cluster admin to bind you this Role: https://githu
 /// W1: the API server does not answer, or RBAC denies the port-forward.
 pub fn denied(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for error in &context.facts.access_errors {
-        let finding = Finding::new("W1", Level::Warn, &error.reason);
+        let reason: &str = match context.facts.layout() {
+            // It has no such pods.
+            Layout::K3s => error.reason.trim_start_matches(NO_PODS),
+            _ => &error.reason,
+        };
+        let finding = Finding::new("W1", Level::Warn, reason);
         findings.push(match error.hint.as_str() {
             "" => finding,
             hint => finding.hint(hint),

@@ -108,6 +108,14 @@ impl<'a> Context<'a> {
         members.any(|member| member.member.id == row.member.id)
     }
 
+    /// Whether N1 has the cause for this member, which runs inside of k3s.
+    pub fn is_on_broken_server(&self, row: &Row) -> bool {
+        let broken = self.read().filter(|(_, local)| local.is_broken_server());
+        broken
+            .filter_map(|(machine, _)| self.member_on(machine))
+            .any(|member| member.member.id == row.member.id)
+    }
+
     /// Whether SSH has tried the node of a member, and has not read it. It can be slow, and its data sound.
     pub fn is_unread(&self, row: &Row) -> bool {
         let unread = self.facts.machines.iter().filter(|machine| machine.local.is_err());

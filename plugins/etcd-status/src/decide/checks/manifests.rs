@@ -24,8 +24,7 @@ use crate::{
 pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for (machine, local) in context.stopped().filter(|(_, local)| local.manifest().is_none()) {
         let node = &machine.node;
-        // N1 has the cause.
-        if local.is_k3s() && local.control_plane.fault().is_some() {
+        if local.is_broken_server() {
             continue;
         }
         if local.layout().installer().is_some() {

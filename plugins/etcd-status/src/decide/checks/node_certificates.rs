@@ -86,12 +86,12 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let first: String = date(all.iter().map(|(end, ..)| *end).min().unwrap_or_default());
         let evidence = format!(
             "certificates {verb} on {}, the first on {first}: {}",
-            list(nodes, 7),
+            list(&nodes, 7),
             list(names, LEAVES.len())
         );
         let hint: String = match issuer {
             Issuer::Kubeadm => by_recover(has_expired),
-            Issuer::OfEtcd => advice::certificates(context.facts.layout()),
+            Issuer::OfEtcd => advice::certificates_on(context.facts.layout(), &nodes),
             Issuer::Site => "renew the files in the flags of the API server with the tool that has issued them".to_owned(),
             Issuer::Nobody => {
                 "no command replaces a CA: follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/"

@@ -62,7 +62,9 @@ fn see(context: &Context<'_>) -> String {
     let stopped = context.stopped().filter(|(_, local)| local.has_member());
     let ids: BTreeSet<&str> = stopped
         .map(|(_, local)| {
-            if local.manifest().is_none() && local.layout().installer().is_none() {
+            if local.is_broken_server() {
+                "N1"
+            } else if local.manifest().is_none() && local.layout().installer().is_none() {
                 "M12"
             } else {
                 "L1"
@@ -105,7 +107,10 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let finding = Finding::new("Q2", level, evidence);
     // M1 and Q7 have the hints for members that never started or hang. About those that were not queried there is nothing to say.
     let has_own_hint = |row: &&Row| matches!(row.state, State::Unstarted | State::Unresponsive | State::Unknown);
-    let down: Vec<&Row> = failed.into_iter().filter(|row| !has_own_hint(row)).collect();
+    let down: Vec<&Row> = failed
+        .into_iter()
+        .filter(|row| !has_own_hint(row) && !context.is_on_broken_server(row))
+        .collect();
     findings.push(match down.as_slice() {
         [] => finding,
         rows if rows.iter().any(|row| context.is_unread(row)) => finding.hint(format!(

@@ -54,7 +54,7 @@ fn problem(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<(S
         samples.filter(move |sample| sample.pod.as_ref() == pod)
     };
     let is_refused = |sample: &Sample| matches!(sample.fault(), Some(Fault::Other(text)) if text == NOT_FORWARDED);
-    if pod.is_some() && samples().next().is_some() && samples().all(is_refused) {
+    if pod.is_some() && !local.is_broken_server() && samples().next().is_some() && samples().all(is_refused) {
         return Some((
             format!("etcd runs on node {node}, but the node forwards no connection to it"),
             match local.flag("listen-client-urls") {

@@ -1,20 +1,20 @@
 //! `--delete` of nodes that run etcd. A Ready node does not prove a healthy member, so no known member is deleted.
 
-use upkeep::{report::Finding, ui::command};
+use upkeep::{installer::Bundle, report::Finding, ui::command};
 
 use super::is_control_plane;
 use crate::facts::{Facts, Node, Pod, Ready};
 
 /// k3s, RKE2 and RKE set this label.
 const ROLE: &str = "node-role.kubernetes.io/etcd";
-/// By these annotations, k3s and RKE2 find the member of a deleted Node.
-const MEMBER_NAMES: [&str; 2] = ["etcd.k3s.cattle.io/node-name", "etcd.rke2.cattle.io/node-name"];
 /// Tenants can create pods in other namespaces.
 const NAMESPACES: [&str; 2] = ["kube-system", "openshift-etcd"];
 
 pub fn has_role(node: &Node) -> bool {
     node.labels.get(ROLE).is_some_and(|value| value != "false")
-        || MEMBER_NAMES.iter().any(|key| node.annotations.contains_key(*key))
+        || Bundle::ALL
+            .iter()
+            .any(|bundle| node.annotations.contains_key(bundle.member_name))
 }
 
 fn has_label(pod: &Pod, key: &str, value: &str) -> bool {
