@@ -100,16 +100,17 @@ fn of_bundle(own: &Reading, part: Part, changed: i64) -> Vec<String> {
     let Some(started) = last_start(own, part) else {
         return Vec::new();
     };
-    let since: i64 = match own.process(part) {
+    let mut lines: Vec<String> = match own.process(part) {
         // This try has not yet come to its error.
-        Some(_) if is_in_loop(own, part) => changed.max(started - RECENT),
-        Some(_) => started.max(own.now() - RECENT),
+        Some(_) if is_in_loop(own, part) => {
+            let question: String = format!("{} {}", part.name(), changed.max(started - RECENT));
+            errors_in(own.ask("journal", &question).unwrap_or_default()).collect()
+        }
+        Some(_) => journal(own, part.name(), started.max(own.now() - RECENT)).collect(),
         None if started < changed => return Vec::new(),
-        None => started,
+        None => journal(own, part.name(), started).collect(),
     };
-    let mut lines: Vec<String> = journal(own, part.name(), since)
-        .filter(|line| !BESIDE_THE_POINT.iter().any(|words| line.contains(words)))
-        .collect();
+    lines.retain(|line| !BESIDE_THE_POINT.iter().any(|words| line.contains(words)));
     lines.sort_by_key(|line| ENDINGS.iter().any(|words| line.contains(words)) && !line.contains("context canceled"));
     if lines.last().is_some_and(|line| line.contains("containerd exited")) {
         let log: Option<&str> = own.in_data(Bundle::RUNTIME_LOG).and_then(|file| own.ask("tail", &file));
@@ -136,17 +137,20 @@ pub(super) fn failed_sandbox(own: &Reading, since: i64) -> Option<String> {
         .last()
 }
 
+/// The errors of the last start. The one before it can have ended within the same second.
 fn journal<'a>(own: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item = String> + use<'a> {
+    let text: &str = own.ask("journal", &format!("{unit} {since}")).unwrap_or_default();
+    errors_in(text.rsplit_once("\nStopped ").map_or(text, |(_, rest)| rest))
+}
+
+fn errors_in(journal: &str) -> impl Iterator<Item = String> {
     let is_summary = |line: &&str| {
         ["Failed with result", "Main process exited", "Scheduled restart"]
             .iter()
             .any(|part| line.contains(part))
     };
-    let lines = own
-        .ask("journal", &format!("{unit} {since}"))
-        .unwrap_or_default()
-        .lines();
-    lines
+    journal
+        .lines()
         .filter(move |line| !is_summary(line) && !line.starts_with("Failed to start "))
         .filter_map(error)
 }

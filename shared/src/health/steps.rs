@@ -139,6 +139,22 @@ pub(super) fn replace(case: &Case<'_>, setting: &Setting, old: &str, new: &str) 
     )
 }
 
+/// Whether it is the one item of a list whose key is in the line before. k3s rejects a key without a value.
+fn is_only_item(case: &Case<'_>, setting: &Setting) -> bool {
+    let lines = case.own.file(&setting.file).unwrap_or_default().lines().map(str::trim);
+    let mut from_key = lines.skip(setting.line.saturating_sub(2));
+    let (Some(key), Some(item)) = (from_key.next(), from_key.next()) else {
+        return false;
+    };
+    let next: Option<&str> = from_key.find(|line| !line.is_empty() && !line.starts_with('#'));
+    let is_item = |line: &str| line.starts_with("- ");
+    case.own.is_bundle(case.part)
+        && setting.line > 1
+        && key.ends_with(':')
+        && is_item(item)
+        && !next.is_some_and(is_item)
+}
+
 pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
     let in_line = case
         .settings
@@ -148,7 +164,11 @@ pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
     match setting.is_flag() {
         true if !case.part.is_pod() => replace(case, setting, &setting.text, ""),
         is_flag if is_whole_line && (is_flag || !setting.value.is_empty()) => {
-            sed(case, &setting.file, &format!("{}d", setting.line))
+            let lines: String = match is_only_item(case, setting) {
+                true => format!("{},{}d", setting.line - 1, setting.line),
+                false => format!("{}d", setting.line),
+            };
+            sed(case, &setting.file, &lines)
         }
         _ => editor(case, &setting.file, setting.line),
     }

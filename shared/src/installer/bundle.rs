@@ -90,6 +90,8 @@ pub const RKE2: Bundle = Bundle {
 impl Bundle {
     /// All that are known.
     pub const ALL: &[&Self] = &[&K3S, &RKE2];
+    /// Its servers add it to each Node, and remove it at once after a deletion.
+    pub const FINALIZER: &str = "wrangler.cattle.io/node";
     /// That of its containerd.
     pub(crate) const SOCKET: &str = "/run/k3s/containerd/containerd.sock";
     /// The beginning of its pause image, which each sandbox runs. Only its makers can publish an image with this name.

@@ -51,7 +51,7 @@ pub fn settings(site: &Site) {
             "service.env:",
         ),
         (
-            "echo other >/etc/rancher/node/password".to_owned(),
+            "date +%N >/etc/rancher/node/password".to_owned(),
             "another password",
             "server node-passwd entry",
         ),
@@ -69,7 +69,12 @@ pub fn settings(site: &Site) {
     // These steps open an editor.
     for (file, change, cause) in [
         (CONFIG, "sed -i 's/^kubelet-arg:/ kubelet-arg:/'", "is not valid YAML"),
-        (VARIABLES, "sed -i s/0123/3210/", "its token is not that of the cluster"),
+        // With its certificate, an agent needs no token.
+        (
+            VARIABLES,
+            &format!("rm {DATA}/agent/client-*.crt; sed -i s/0123/3210/"),
+            "its token is not that of the cluster",
+        ),
     ] {
         site.break_k3s("w1", &format!("cp -p {file} /opt/drill/original; {change} {file}"));
         assert!(step_for(&repair(site).expect(4), cause).contains(file));
@@ -100,11 +105,16 @@ pub fn network(site: &Site) {
 /// k3s keeps these operations, so the plugin prints its commands.
 pub fn rejoin_and_reset(site: &Site) {
     site.may_change("node-password");
-    site.follow(first_hint(&site.refuses("w1 --rejoin", "joins by itself")));
+    let confirmed = |ran: Ran| first_hint(&ran).replace("--delete'", "--delete --yes'");
+    site.run("evacuate w1 --delete")
+        .expect(3)
+        .says("disable --now k3s-agent")
+        .says_nothing_of("finalizers");
+    site.follow(&confirmed(site.refuses("w1 --rejoin", "joins by itself")));
     site.holds("nodes pods traffic");
 
     site.spend("w2");
-    site.follow(first_hint(&site.refuses("w2 --reset", "it runs k3s")));
+    site.follow(&confirmed(site.refuses("w2 --reset", "it runs k3s")));
     site.sh("w2", &format!("test ! -e {DATA}/agent; ! ip link show flannel.1"));
     assert!(site.node("w2").is_null());
 }

@@ -56,6 +56,11 @@ pub fn wrong_settings(site: &Site) {
             "- insecure-port=0",
         ),
         (
+            "kube-controller-manager-arg:\\n  - port=0",
+            "does not know a flag",
+            "- port=0",
+        ),
+        (
             "kube-scheduler-arg: port=0",
             "does not know a flag",
             "kube-scheduler-arg: port=0",
@@ -134,13 +139,14 @@ pub fn on_the_server(site: &Site) {
 /// Two of three servers are lost, and return after the reset. Then all go back to a snapshot.
 pub fn reset_and_restore(site: &Site) {
     site.spend("");
-    site.may_change("k3s-serving|k3s-etcd-snapshots");
+    site.may_change("k3s-serving|k3s-etcd-snapshots|node-password");
     site.run("etcd-status --sudo").expect(0);
     for lost in ["cp1", "cp3"] {
         site.cluster.host(lost).power_off();
     }
     site.broken("etcd");
     let ran: Ran = site.run("etcd-status recover --sudo --yes").expect(3);
+    ran.says("if it starts again: on node cp3,");
     ["1. ", "2. "]
         .iter()
         .for_each(|step| site.follow(&hint_with(&ran, step)));

@@ -69,7 +69,9 @@ pub fn prune(site: &Site) {
         "w1",
         "ctr -n k8s.io images tag example.test/mirrored:1 k8s.gcr.io/mirrored:1",
     );
-    prune("w1").says("1 pinned").says("pruned: 1 image of");
+    // k3s pins the images that it imports.
+    let pinned: &str = if site.cluster.is_k3s() { "2 pinned" } else { "1 pinned" };
+    prune("w1").says(pinned).says("pruned: 1 image of");
     add(site, &["older"]);
     site.run("evacuate w1 --reboot --yes --via=pod")
         .expect(3)

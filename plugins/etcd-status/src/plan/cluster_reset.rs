@@ -16,6 +16,14 @@ pub(super) fn on_each(nodes: &[String], line: &str) -> String {
 }
 
 impl Cluster {
+    /// The nodes of members that SSH has not read. k3s and RKE2 do not name a member as its node.
+    pub(super) fn node_names<'a>(&'a self, unread: impl Iterator<Item = &'a Peer>) -> Vec<&'a str> {
+        match self.layout.distribution().is_some() && !self.unread.is_empty() {
+            true => self.unread.iter().map(|(node, _)| node.as_str()).collect(),
+            false => unread.map(|peer| peer.node.as_deref().unwrap_or(&peer.name)).collect(),
+        }
+    }
+
     /// `best` keeps its data, unless there is a `snapshot`.
     pub(super) fn reset_steps(&self, bundle: &Bundle, best: Option<&Peer>, snapshot: Option<&str>) -> Vec<String> {
         let of_member = |peer: &Peer| self.node_of(peer).map(|node| node.name.clone()).or(peer.node.clone());

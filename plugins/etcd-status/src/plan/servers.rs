@@ -38,8 +38,9 @@ impl Planner<'_> {
             self.free_space()?;
         }
         let has_steps: bool = !self.plan.steps.is_empty();
+        let lacks_servers: bool = !can_serve && !has_steps && servers.len() * 2 <= self.cluster.voters().count();
         for node in &servers {
-            let is_hopeless: bool = node.local.control_plane.fault().is_some_and(Fault::needs_user);
+            let is_hopeless: bool = lacks_servers || node.local.control_plane.fault().is_some_and(Fault::needs_user);
             if !is_hopeless && (has_steps || self.is_worth_a_wait(&node.local.control_plane)) {
                 self.await_server(node);
             }
@@ -78,9 +79,7 @@ impl Planner<'_> {
         let faults = servers
             .iter()
             .filter_map(|node| Some((&node.name, node.local.control_plane.fault()?)));
-        let own: Vec<(&String, &Fault)> = faults
-            .filter(|(_, fault)| matches!(fault.outlook, Outlook::Lasts | Outlook::Crashes))
-            .collect();
+        let own: Vec<(&String, &Fault)> = faults.filter(|(_, fault)| is_own(fault)).collect();
         if own.is_empty() {
             return self.cluster.survivors();
         }
@@ -94,4 +93,10 @@ impl Planner<'_> {
                 .hint(&fault.hint)
         })
     }
+}
+
+/// Without a quorum, the controllers of a server lose their election, and it exits.
+fn is_own(fault: &Fault) -> bool {
+    let has_lost_election: bool = fault.evidence.iter().any(|line| line.contains("leaderelection lost"));
+    fault.outlook == Outlook::Lasts || (fault.outlook == Outlook::Crashes && !has_lost_election)
 }

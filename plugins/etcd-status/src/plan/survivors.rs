@@ -68,10 +68,11 @@ impl Cluster {
         let ranked = self.ranked();
         error = copies::lines(self).into_iter().fold(error, Error::caused_by);
         let silent: Vec<&Peer> = self.voters().filter(|peer| !peer.answers).collect();
-        for peer in silent.iter().filter(|peer| self.node_of(peer).is_none()) {
+        let unread = silent.iter().filter(|peer| self.node_of(peer).is_none());
+        for node in self.node_names(unread.copied()) {
             error = error.hint(format!(
                 "no data are lost if it starts again: {}",
-                advice::start(self.layout, peer.node.as_ref().unwrap_or(&peer.name))
+                advice::start(self.layout, node)
             ));
         }
         if self.causes.is_empty() {

@@ -202,6 +202,16 @@ fn part<'a>(context: &Context<'a>, target: &Target<'a>) -> Option<Refusal> {
     })
 }
 
+/// The setting that turns it off, if it runs inside of k3s on this node.
+fn off_in_k3s<'a>(context: &Context<'_>, target: &'a Target<'_>) -> Option<&'a str> {
+    let process = process_of(target.entry, context.local, context.cluster)?;
+    target
+        .entry
+        .k3s_off
+        .as_deref()
+        .filter(|_| upkeep::installer::K3S.is_process(&process.name))
+}
+
 /// An agent would create everything again.
 pub fn running(context: &Context<'_>, node: &str, target: &Target<'_>) -> Option<Refusal> {
     let process = target
@@ -211,6 +221,8 @@ pub fn running(context: &Context<'_>, node: &str, target: &Target<'_>) -> Option
         let on_node = format!("--field-selector=spec.nodeName={node}");
         let pods = command("kubectl get pods -A", [on_node.as_str()]);
         format!("delete its pod first: '{pods}' shows it")
+    } else if let Some(setting) = off_in_k3s(context, target) {
+        format!("k3s runs it: start all servers with --{setting}, and then restart the agents")
     } else {
         format!("stop it on node {} first", quoted(node))
     };
@@ -292,7 +304,9 @@ fn pods(context: &Context<'_>, node: &str, target: &Target<'_>, mode: Mode, own:
             "re-run with --rescue instead of --nodes-only: it also stops these pods",
         )),
         Mode::Uninstall
-            if target.agents(context.cluster).is_empty() && attached.iter().any(|one| one.sandbox.is_ready) =>
+            if target.agents(context.cluster).is_empty()
+                && off_in_k3s(context, target).is_none()
+                && attached.iter().any(|one| one.sandbox.is_ready) =>
         {
             Some(Refusal::new(
                 format!(

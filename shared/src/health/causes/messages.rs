@@ -184,6 +184,17 @@ pub fn has_word(text: &str, word: &str) -> bool {
         .any(|(at, _)| !text[..at].ends_with(is_inner) && !text[at + word.len()..].starts_with(is_inner))
 }
 
+/// Its key, and those inside of a value such as `{memory.available: 1Gi}`.
+fn keys(setting: &Setting) -> impl Iterator<Item = &str> {
+    let pairs = setting
+        .text
+        .split(['{', ','])
+        .skip(1)
+        .filter(|_| setting.text.contains('{'));
+    let inner = pairs.filter_map(|pair| Some(pair.split_once(": ")?.0.trim()));
+    inner.chain([setting.key.as_str()])
+}
+
 /// The error of a program that has exited names one of its settings. This needs no knowledge of the error.
 pub fn named_setting(case: &Case<'_>) -> Option<Cause> {
     matches!(case.symptom.state, State::Down | State::Rejected).then_some(())?;
@@ -204,12 +215,13 @@ pub fn named_setting(case: &Case<'_>) -> Option<Cause> {
                 .then_some(own)
         });
         let is_distinct = |key: &str| {
-            key.starts_with("--") || (key.len() > 6 && key.chars().skip(1).any(|c| c.is_uppercase() || c == '_'))
+            key.starts_with("--")
+                || (key.len() > 6 && key.chars().skip(1).any(|c| c.is_uppercase() || "_.".contains(c)))
         };
         let by_key = || {
             case.settings
                 .iter()
-                .rfind(|one| is_distinct(&one.key) && names(&one.key))
+                .rfind(|one| keys(one).any(|key| is_distinct(key) && names(key)))
         };
         let setting: &Setting = differing.or_else(by_key)?;
         Some(

@@ -9,8 +9,8 @@ use crate::health::{
     steps::{correct, replace, sed},
 };
 
-/// A unit needs these to run its program with the flags of kubeadm.
-const OF_UNIT: [&str; 8] = [
+/// A unit needs these to run its program with the flags of kubeadm, or the server and the token of k3s.
+const OF_UNIT: [&str; 10] = [
     "[Service]",
     "ExecStart",
     "Environment",
@@ -19,6 +19,8 @@ const OF_UNIT: [&str; 8] = [
     "KUBELET_CONFIG_ARGS",
     "KUBELET_KUBEADM_ARGS",
     FLAGS,
+    "K3S_URL",
+    "K3S_TOKEN",
 ];
 const OF_KUBECONFIG: [&str; 14] = [
     "clusters",
@@ -48,8 +50,10 @@ fn cause(wrong: &str, right: &str, hint: String) -> Cause {
 }
 
 pub fn in_unit(case: &Case<'_>) -> Option<Cause> {
-    (!case.part.is_pod() && matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni))
-        .then_some(())?;
+    // A bundle waits for ever instead of an exit.
+    let waits: bool = case.symptom.state == State::Starting && case.own.is_bundle(case.part);
+    let fails: bool = matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni);
+    (!case.part.is_pod() && (fails || waits)).then_some(())?;
     case.own
         .settings_in(&case.own.start_files(case.part))
         .into_iter()

@@ -6,6 +6,7 @@ mod tests;
 
 use std::collections::BTreeSet;
 
+use upkeep::installer::Bundle;
 use upkeep::report::{Finding, ObjRef, Seen};
 
 use super::capacity::selects;
@@ -34,7 +35,17 @@ pub fn removal(facts: &Facts, going: &[&Pod], off: &BTreeSet<&str>) -> Vec<Findi
     findings
 }
 
+/// The unit of k3s or RKE2 that runs its kubelet.
+fn bundled_unit(node: &Node) -> Option<&'static str> {
+    Bundle::ALL
+        .iter()
+        .find_map(|bundle| Some(bundle.unit(bundle.role(&node.annotations)?)))
+}
+
 fn finalizers(node: &Node) -> Option<Finding> {
+    if node.finalizers == [Bundle::FINALIZER] && bundled_unit(node).is_some() {
+        return None;
+    }
     let evidence = format!(
         "node/{} stays Terminating until the owners of its finalizers remove them: {}",
         node.name,
@@ -148,6 +159,7 @@ fn alive(node: &Node) -> Option<Finding> {
         node.name
     );
     let finding = Finding::warning("kubelet-running", evidence).about([node.reference()]);
-    let hint = "after the deletion, run 'systemctl disable --now kubelet' on the machine";
+    let unit: &str = bundled_unit(node).unwrap_or("kubelet");
+    let hint = format!("after the deletion, run 'systemctl disable --now {unit}' on the machine");
     (node.ready != Ready::Unknown).then(|| finding.hint(hint))
 }
