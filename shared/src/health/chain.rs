@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::{
     Depth, Link, Reading, View,
-    causes::{cgroups, disk::failed_disk, resolver::lost_resolver},
+    causes::{cgroups, disk::failed_disk, kernel::full_conntrack, resolver::lost_resolver},
     logs,
     objects::{condition, has_stale_lease, lease_path, node_object, pending_since},
     parts::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, Part},
@@ -46,6 +46,7 @@ pub(super) enum State {
     /// The kubelet renews no Lease.
     NotReporting,
     DiskPressure,
+    MemoryPressure,
     /// The kubelet gives its pods the bridge of Docker.
     IgnoresCni,
     /// The kubelet and its runtime manage the cgroups of pods in different ways.
@@ -100,7 +101,15 @@ pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
         let mut units = own.runtimes().into_iter().chain([own.kubelet()]);
         return units.find_map(|part| unit(own, part));
     }
-    LINKS.into_iter().find_map(|link| of_link(own, view, link))
+    let symptom: Symptom = LINKS.into_iter().find_map(|link| of_link(own, view, link))?;
+    // The part that ends a bundle can start after its kubelet.
+    let is_late_exit: bool = (Link::ApiServer..=Link::Controllers).contains(&symptom.link)
+        && own.is_bundled_server()
+        && is_in_loop(own, own.kubelet());
+    Some(match is_late_exit {
+        true => Symptom::new(Link::Kubelet, own.kubelet(), State::Down, "does not start"),
+        false => symptom,
+    })
 }
 
 /// It assumes that the earlier links work. A condition of the Node can show that another link is broken.
@@ -126,7 +135,9 @@ pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom>
         Link::Node => node(own, view),
         Link::Host => {
             let is_unfit: bool = failed_disk(own).is_some() || lost_resolver(own).is_some();
-            is_unfit.then(|| Symptom::new(link, own.kubelet(), State::Unfit, "cannot start pods"))
+            let unfit = |predicate: &str| Symptom::new(link, own.kubelet(), State::Unfit, predicate);
+            let drops = || full_conntrack(own).map(|_| unfit("and its pods lose new connections"));
+            is_unfit.then(|| unfit("cannot start pods")).or_else(drops)
         }
         Link::PodNetwork => ignored_cni(own)
             .or_else(|| other_cgroups(own))
@@ -314,6 +325,10 @@ fn node(own: &Reading, view: &View) -> Option<Symptom> {
     {
         Some(pressure @ "DiskPressure") => Some(Symptom {
             state: State::DiskPressure,
+            ..unfit(Link::Host, pressure)
+        }),
+        Some(pressure @ "MemoryPressure") => Some(Symptom {
+            state: State::MemoryPressure,
             ..unfit(Link::Host, pressure)
         }),
         Some(pressure) => Some(unfit(Link::Host, pressure)),

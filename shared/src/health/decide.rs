@@ -130,6 +130,7 @@ impl Diagnosis {
         let mut remarks: Vec<String> = Vec::new();
         if is_whole {
             remarks.extend(notes::serving_certificate(own));
+            remarks.extend(notes::clock(own).filter(|_| fault.as_ref().is_none_or(|fault| fault.id != "clock")));
             remarks.extend(notes::second_manifests(own).filter(|_| fault.is_none()));
         }
         Self {

@@ -6,6 +6,7 @@ use super::{Reading, causes::resolver::DEFAULT, leads::translated, logs};
 pub use super::{
     causes::{
         follow::{Followed, Speaker, follow},
+        kernel::full_table,
         messages::has_word,
     },
     gather::read,

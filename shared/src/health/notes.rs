@@ -1,14 +1,17 @@
-//! What is no fault, but belongs on the screen: the parts of a node that are unread, and a missing serving certificate.
+//! What is no fault, but belongs on the screen: the parts of a node that are unread, a wrong clock, and a missing serving certificate.
 
 use super::{
     Reading,
-    causes::rivals::{removal, rivals},
+    causes::{
+        host,
+        rivals::{removal, rivals},
+    },
     steps::on_node,
 };
 use crate::ui::{command, list};
 
 /// Functions of `read.sh`, and what they read with which tool.
-const PARTS: [(&str, &str); 11] = [
+const PARTS: [(&str, &str); 12] = [
     ("unit", "units (systemctl)"),
     ("addresses", "addresses (ip)"),
     ("listeners", "open ports (ss)"),
@@ -16,6 +19,7 @@ const PARTS: [(&str, &str); 11] = [
     ("containerd", "the settings of containerd"),
     ("url", "probes (curl)"),
     ("journal", "logs (journalctl)"),
+    ("dmesg", "the log of the kernel (dmesg)"),
     ("iptables", "the firewall (iptables-save)"),
     ("disk", "disks (stat)"),
     ("path", "some paths (stat)"),
@@ -33,6 +37,15 @@ pub(super) fn unread_parts(own: &Reading) -> Option<String> {
             list(parts, PARTS.len())
         )
     })
+}
+
+/// It becomes a fault when the cluster issues a certificate that is not yet valid there.
+pub(super) fn clock(own: &Reading) -> Option<String> {
+    let text: String = host::difference_of_clock(own)?;
+    Some(format!(
+        "{text}; if yours is right, {}",
+        on_node(&own.node, host::SET_CLOCK)
+    ))
 }
 
 /// The kubelet can choose the other file at its next start.

@@ -107,6 +107,18 @@ latest_log() {
 	echo "${log%% *}" && head -n 1 "${log#* }" | hide && tail -n 3000 "${log#* }" | log_end
 }
 
+# What the kernel has logged about disks, memory and conntrack in this boot. Its buffer needs no disk, and its times no clock.
+ask_dmesg() {
+	text=$(dmesg) || return
+	for words in 'EXT4-fs error|Remounting filesystem read-only|XFS .*Shutting down|BTRFS.*forced readonly' 'I/O error, dev' \
+		'Out of memory: Kill' 'nf_conntrack: table full'; do
+		printf '%s\n' "$text" | grep -E "$words" | tail -n 3 | cut -c 1-300
+	done
+}
+
+# KiB, the unit, and the name of the largest process.
+ask_consumer() { text=$(ps -eo rss=,unit:200=,comm= --sort=-rss) && printf '%s\n' "$text" | head -n 1; }
+
 ask_tail() { tail -n 200 -- "$1" | log_end; }
 ask_log() { latest_log /var/log/pods/*_"$1"-*_????????????????????????????????/*/*.log; } # static pod
 ask_container() { latest_log /var/log/pods/*_"${1% *}"/"${1#* }"/*.log; }                  # UID of a pod, and container

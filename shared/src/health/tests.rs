@@ -2,6 +2,7 @@
 
 mod follow;
 mod k3s;
+mod kernel;
 mod other_clusters;
 #[cfg(target_os = "linux")]
 mod scripts;

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::health::methods::on_node;
+use upkeep::{
+    finding::Level,
+    health::methods::{full_table, on_node},
+};
 
 use super::{Node, Scene};
 use crate::{
@@ -168,6 +171,28 @@ pub fn interfaces(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
         ))
     });
     Some(each.collect())
+}
+
+/// The kernel first gives up entries without an answer, so a full table need not drop packets yet.
+pub fn conntrack(_: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let value = |name: &str| {
+        node.host
+            .kernel
+            .get(&format!("net/netfilter/nf_conntrack_{name}"))?
+            .parse::<u32>()
+            .ok()
+    };
+    // A kernel without the module has no table.
+    let table: Option<(u32, u32)> = value("count").zip(value("max"));
+    let full = table
+        .filter(|(count, most)| *most > 0 && *count >= most - most / 50)
+        .map(|(count, most)| {
+            let (text, hint): (String, String) = full_table(node.name, count, most);
+            Problem::new("C16", Topic::Forwarding, node.name, text)
+                .level(Level::Warn)
+                .hint(hint)
+        });
+    Some(Vec::from_iter(full))
 }
 
 #[cfg(test)]

@@ -49,6 +49,7 @@ type NodeCheck = fn(&Scene<'_>, &Node<'_>) -> Option<Vec<Problem>>;
 const OF_NODE: &[NodeCheck] = &[
     kernel::settings,
     kernel::interfaces,
+    kernel::conntrack,
     address::unreachable,
     interface::unmatched,
     flannel::own,

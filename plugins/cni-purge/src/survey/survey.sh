@@ -10,7 +10,8 @@ show() {
 kernel() (
 	cd /proc/sys || exit
 	section kernel '' "$(for name in forwarding rp_filter proxy_arp arp_ignore arp_filter; do set -- "$@" net/ipv4/conf/*/$name; done
-		grep -H '' "$@" net/ipv4/ip_forward net/ipv4/icmp_echo_ignore_all net/ipv4/ip_default_ttl net/bridge/bridge-nf-call-iptables)"
+		grep -H '' "$@" net/ipv4/ip_forward net/ipv4/icmp_echo_ignore_all net/ipv4/ip_default_ttl net/bridge/bridge-nf-call-iptables \
+			net/netfilter/nf_conntrack_count net/netfilter/nf_conntrack_max)"
 	for file in /etc/sysctl.d/*.conf /run/sysctl.d/*.conf /usr/local/lib/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf /lib/sysctl.d/*.conf \
 		/etc/sysctl.conf; do
 		# Distributions link a file to the last one.

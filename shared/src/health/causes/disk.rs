@@ -1,6 +1,6 @@
 //! Disks that are full or read-only, and the images that can make room.
 
-use super::Cause;
+use super::{Cause, kernel};
 use crate::{
     health::{
         Reading, Repair, View,
@@ -83,18 +83,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
     let disk: Disk<'_> = failed_disk(own).or_else(fullest)?;
     let mount: String = quoted(disk.mount);
     if disk.is_read_only {
-        let hint: String = format!(
-            "check the disk before you mount it again; {}",
-            on_node(&own.node, "journalctl -k -p err -n 20")
-        );
-        return Some(
-            Cause::new(
-                "read-only-disk",
-                format!("the file system at {mount} is read-only"),
-                hint,
-            )
-            .of_host(),
-        );
+        return Some(kernel::read_only(own, &mount, kernel::device_at(own, disk.mount)));
     }
     let has_images: bool = image_folders(own)
         .iter()

@@ -1,4 +1,4 @@
-//! Memory, the clock, the name and swap.
+//! The clock, the name and swap.
 
 use std::time::Duration;
 
@@ -11,44 +11,33 @@ use crate::{
         steps::{on_node, replace, then_restart},
     },
     machine::DISABLE_FSTAB_SWAP,
-    ui::{command, human_bytes, human_duration},
+    ui::{command, human_duration},
 };
 
-/// In KiB: the default threshold of the kubelet.
-const LEAST_MEMORY: u64 = 100 << 10;
 /// In seconds.
 const LARGE_SKEW: u64 = 120;
+/// A service that already runs can wait half an hour before it asks its server again.
+pub const SET_CLOCK: &str = "timedatectl set-ntp false && timedatectl set-ntp true";
 
-pub fn memory(case: &Case<'_>) -> Option<Cause> {
-    let left: u64 = case.own.memory("MemAvailable").filter(|left| *left < LEAST_MEMORY)?;
-    let hint: String = format!(
-        "for the largest processes, {}",
-        on_node(&case.own.node, "ps -eo rss,pid,comm --sort=-rss | head")
-    );
-    Some(
-        Cause::new(
-            "no-memory",
-            format!("only {} of memory are available", human_bytes(left << 10)),
-            hint,
-        )
-        .of_host(),
-    )
+pub fn difference_of_clock(own: &Reading) -> Option<String> {
+    let skew: u64 = Some(own.skew.unsigned_abs()).filter(|skew| *skew > LARGE_SKEW)?;
+    let direction: &str = if own.skew > 0 { "ahead of" } else { "behind" };
+    Some(format!(
+        "its clock is {} {direction} yours",
+        human_duration(Duration::from_secs(skew))
+    ))
 }
 
 /// A difference matters only if it makes a certificate invalid.
 pub fn clock(case: &Case<'_>) -> Option<Cause> {
     let own: &Reading = case.own;
-    let skew: u64 = Some(own.skew.unsigned_abs()).filter(|skew| *skew > LARGE_SKEW)?;
+    let difference: String = difference_of_clock(own)?;
     let (file, _) = credentials::certificates(case).into_iter().find(|(_, shown)| {
         let valid = shown.not_before..=shown.not_after;
         !valid.contains(&own.now()) && valid.contains(&own.now().saturating_sub(own.skew))
     })?;
-    let direction: &str = if own.skew > 0 { "ahead of" } else { "behind" };
-    let text: String = format!(
-        "its clock is {} {direction} yours, so {file} is not valid there",
-        human_duration(Duration::from_secs(skew))
-    );
-    Some(Cause::new("clock", text, on_node(&own.node, "timedatectl set-ntp true")).of_host())
+    let text: String = format!("{difference}, so {file} is not valid there");
+    Some(Cause::new("clock", text, on_node(&own.node, SET_CLOCK)).of_host())
 }
 
 pub fn name(case: &Case<'_>) -> Option<Cause> {

@@ -7,7 +7,8 @@ pub mod disk;
 mod documents;
 pub mod firewall;
 pub mod follow;
-mod host;
+pub mod host;
+pub mod kernel;
 mod lost;
 pub mod messages;
 pub mod names;
@@ -29,7 +30,8 @@ const RULES: &[Rule] = &[
     units::frozen,
     cgroups::without_other_symptom,
     disk::full,
-    host::memory,
+    kernel::memory,
+    kernel::conntrack,
     host::clock,
     units::not_installed,
     units::without_drop_in,

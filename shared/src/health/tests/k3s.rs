@@ -8,6 +8,12 @@ fn server() -> Recorded {
     Recorded::open("k3s-unknown-flag")
 }
 
+/// The question for its log, which has a time.
+fn journal() -> String {
+    let mut questions = server().own.answers.into_keys();
+    questions.find(|key| key.starts_with("journal k3s ")).unwrap()
+}
+
 fn stopped() -> Recorded {
     server()
         .replace("unit k3s", "ActiveState=activating", "ActiveState=inactive")
@@ -45,4 +51,53 @@ fn a_server_that_cannot_start_is_not_started() {
         let fault: Fault = broken.fault();
         assert!(fault.summary.contains(cause) && fault.needs_user(), "{fault:?}");
     }
+}
+
+#[test]
+fn an_error_before_the_last_stop_is_no_cause() {
+    let question: String = journal();
+    let log: String = format!(
+        "{}\nStopped k3s.service - Lightweight Kubernetes.",
+        server().own.answers[&question]
+    );
+    assert_eq!(server().set(&question, &log).fault().id, "unexplained");
+}
+
+#[test]
+fn the_key_of_a_list_goes_with_its_only_item() {
+    let hint: String = server().replace(SETTINGS, "  - v=1\n", "").fault().hint;
+    assert!(hint.contains(r#"sed -i "12,13d""#), "{hint}");
+}
+
+#[test]
+fn a_misspelt_variable_of_the_unit_is_named() {
+    let variables: &str = "file /etc/systemd/system/k3s.service.env";
+    let fault: Fault = server()
+        .set(&journal(), "")
+        .set(variables, "1 9 600 regular file\n3S_TOKEN=HIDDEN")
+        .fault();
+    assert!(
+        fault.summary.ends_with("has 3S_TOKEN instead of K3S_TOKEN"),
+        "{fault:?}"
+    );
+}
+
+#[test]
+fn an_error_names_a_key_inside_of_a_line() {
+    let question: String = journal();
+    let fault: Fault = server()
+        .set(
+            &question,
+            "Error: failed to run Kubelet: unsupported eviction signal nodefs.availabe",
+        )
+        .replace(
+            "file /etc/rancher/k3s/kubelet.yaml",
+            "nodefs.available",
+            "nodefs.availabe",
+        )
+        .fault();
+    assert!(
+        fault.text().contains("kubelet.yaml:8:") && fault.id == "rejected-setting",
+        "{fault:?}"
+    );
 }
