@@ -1,14 +1,15 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, healthy, judge, k3s, locks, mutate, network, nodes, objects, site::Site, upgrade};
+use crate::{etcd, guard, healthy, judge, k3s, locks, mutate, network, nodes, objects, site::Site, upgrade, vm};
 
 /// The two arguments of `bed.sh run`.
-pub const CLUSTERS: [&str; 7] = [
+pub const CLUSTERS: [&str; 8] = [
     "old-single",
     "old-three",
     "new-single",
     "new-three",
     "new-bare",
+    "new-vm",
     "k3s-single",
     "k3s-three",
 ];
@@ -124,7 +125,7 @@ pub static DRILLS: &[Drill] = &[
     drill("restore-cut", "new-three", etcd::restore::interrupted),
     drill("lost-quorum", "three", etcd::restore::lost_quorum),
     drill("stale-copy", "three", etcd::restore::stale_copy),
-    drill("k3s-healthy", "k3s", healthy::k3s),
+    drill("k3s-healthy", "k3s", healthy::as_installed),
     drill("k3s-agent", "k3s-single", k3s::agents::repairs),
     drill("k3s-agent-settings", "k3s-single", k3s::agents::settings),
     drill("k3s-network", "k3s-single", k3s::agents::network),
@@ -134,6 +135,15 @@ pub static DRILLS: &[Drill] = &[
     drill("k3s-certificates", "k3s-three", k3s::servers::certificates),
     drill("k3s-etcd", "k3s-three", k3s::servers::snapshot_and_defrag),
     drill("k3s-reboot", "k3s-three", k3s::servers::rolling_reboot),
+    drill("vm-healthy", "vm", vm::healthy).needs("vm"),
+    drill("vm-ipvs", "vm", vm::ipvs).needs("vm"),
+    drill("vm-swap", "vm", vm::swap).needs("vm"),
+    drill("vm-module", "vm", vm::module).needs("vm"),
+    drill("vm-clock", "vm", vm::clock).needs("vm"),
+    drill("vm-read-only", "vm", vm::read_only).needs("vm"),
+    drill("vm-memory", "vm", vm::memory).needs("vm"),
+    drill("vm-conntrack", "vm", vm::conntrack).needs("vm"),
+    drill("vm-rejoin", "vm", vm::rejoin_after_power_cut).needs("vm"),
     drill("random", "three", etcd::random::two_faults),
     drill("mutate", "single k3s-single", mutate::seeds),
     drill("mutate-network", "single", mutate::network::seeds),
@@ -145,6 +155,8 @@ pub static DRILLS: &[Drill] = &[
     drill("two-cnis", ALL, network::removal::one_of_two),
     drill("k3s-rejoin", "k3s-single", k3s::agents::rejoin_and_reset),
     drill("k3s-restore", "k3s-three", k3s::servers::reset_and_restore),
+    drill("vm-cgroups", "vm", vm::cgroup_driver).needs("vm packages"),
+    drill("vm-reset", "vm", vm::reset).needs("vm"),
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("hand-settings", "three", nodes::history::rejoin),
     drill("hand-files", "three", nodes::kept::control_plane),

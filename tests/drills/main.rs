@@ -20,6 +20,7 @@ mod results;
 mod screen;
 mod site;
 mod upgrade;
+mod vm;
 
 use std::{
     collections::BTreeSet,

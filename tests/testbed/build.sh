@@ -17,6 +17,7 @@
 #   demo, demo-etcd, demo-nodes  the three parts of `make demo`; only the last installs packages
 #   new, old                     the hosts of the kubeadm clusters; old needs micromamba or conda
 #   k3s                          the hosts of the k3s cluster
+#   vm                           new, and one of its workers as a virtual machine
 #   cilium, velero, packages     what only a few drills need; packages also needs new
 #   previous                     version 0.4.0 of the plugins, from the history of this repository
 #   lint                         installs shellcheck
@@ -325,7 +326,7 @@ prepare_etcd_faults() {
 
 KUBE=${KUBE:-}
 [[ $KUBE =~ ^(|newest|1\.[0-9]+(\.[0-9]+)?)$ ]] || die "invalid release KUBE=$KUBE" "use the form KUBE=1.23, KUBE=1.23.6 or KUBE=newest"
-[[ ! " $* " =~ \ (new|old|k3s|cilium|velero|packages|previous)\  ]] || KUBE=newest
+[[ ! " $* " =~ \ (new|old|k3s|vm|cilium|velero|packages|previous)\  ]] || KUBE=newest
 bin=${TESTBED_BIN:-$bed/bin${KUBE:+-$KUBE}}
 [[ $kube. != "v$KUBE".* ]] || KUBE=newest
 [[ $KUBE != newest && -z ${TESTBED_FORCE_BUILD:-} ]] || packaged_kube=
@@ -347,14 +348,15 @@ for part in "${@:-test}"; do
 		prepare_etcd_faults
 		chosen+=" $etcds etcd-3.7.0"
 		;;
-	new | old | k3s)
+	new | old | k3s | vm)
 		prepare_hosts
 		prepare_nodes || die "cannot create the hosts of a kubeadm cluster"
 		install_tool mmdebstrap mmdebstrap "need a kubeadm cluster"
 		install_tool busybox busybox "need a kubeadm cluster"
 		chosen+=" $part kubectl etcdctl crictl coredns cni-bridge $cni_plugins"
 		case $part in
-		new) chosen+=" $control_plane $nodes etcdutl kubeadm kube-proxy calico calico-node calico-install" ;;
+		new | vm) chosen+=" $control_plane $nodes etcdutl kubeadm kube-proxy calico calico-node calico-install" ;;&
+		vm) chosen+=" new flanneld flannel" ;;
 		old) chosen+=" etcd-3.5.5 etcdctl-3.5.5 etcdutl-3.5 flanneld flannel" ;;
 		k3s) chosen+=" k3s-server k3s-shim runc flannel" ;;
 		esac
@@ -441,6 +443,10 @@ fi
 if is_chosen new; then
 	"$here/kubeadm/networks.sh" "$bin" "$store" coredns calico
 	"$here/kubeadm/image.sh" "$bin" "$store" new
+fi
+if is_chosen vm; then
+	"$here/kubeadm/networks.sh" "$bin" "$store" flannel_nft
+	"$here/vm/image.sh" "$bin" "$store"
 fi
 if is_chosen k3s; then
 	"$here/kubeadm/networks.sh" "$bin" "$store" coredns

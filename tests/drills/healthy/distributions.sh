@@ -70,8 +70,9 @@ undo_no_ss() { on "${all[@]}" <<<'mv /root/ss /usr/bin/'; }
 
 # Version 1 cannot open the state of version 2, so it gets a new folder and the same images.
 containerd_1() {
-	copy_packages w2 containerd
-	on w2 <<-'SH'
+	local node=${workers[-1]}
+	copy_packages "$node" containerd
+	on "$node" <<-'SH'
 		ctr -n k8s.io images export /root/images.tar $(ctr -n k8s.io images list -q | grep -v sha256:)
 		systemctl disable kubelet
 		dpkg -x /root/containerd/*.deb /root/containerd
@@ -80,12 +81,13 @@ containerd_1() {
 		containerd config default | sed "s|^root = .*|root = \"/var/lib/containerd/1\"|; s|sandbox_image = .*|sandbox_image = \"$pause\"|
 			s/\(SystemdCgroup\|disable_apparmor\|restrict_oom_score_adj\) = false/\1 = true/" >/root/config.toml
 		mv /root/config.toml /etc/containerd/
+		sync -f /
 	SH
-	power off w2
-	power on w2
-	eventually host w2 test -s /run/site.pid
-	on w2 <<<'ctr -n k8s.io images import /root/images.tar && systemctl enable --now kubelet'
-	eventually sh -c "'$IMAGE/root/usr/bin/kubectl' --kubeconfig '$BED/admin.kubeconfig' get node w2 -o wide | grep containerd://1"
+	power off "$node"
+	power on "$node"
+	eventually host "$node" test -s /run/site.pid
+	on "$node" <<<'ctr -n k8s.io images import /root/images.tar && systemctl enable --now kubelet'
+	eventually sh -c "'$IMAGE/root/usr/bin/kubectl' --kubeconfig '$BED/admin.kubeconfig' get node $node -o wide | grep containerd://1"
 }
 
 limit_cpu() { # node, microseconds in each tenth of a second; -1 for no limit

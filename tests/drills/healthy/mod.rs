@@ -102,7 +102,7 @@ const KUBESPRAY: [Difference; 6] = [
 ];
 
 impl Site {
-    fn differ(&self, args: &[&str]) {
+    pub fn differ(&self, args: &[&str]) {
         let script = self.cluster.script("../../drills/healthy/differences.sh", args);
         let ran: Ran = Live::start(script).finish();
         eprintln!("\n== {}, after {:.1?}", args.join(" "), ran.took);
@@ -135,12 +135,12 @@ pub fn each_difference(site: &Site) {
     assert!(alarms.is_empty(), "{}", alarms.join("\n"));
 }
 
-/// k3s as its script installs it.
-pub fn k3s(site: &Site) {
+/// The cluster without a difference.
+pub fn as_installed(site: &Site) {
     let has_etcd: bool = site.control_plane().len() > 1;
     let plain = Difference {
         hides: if has_etcd { Hidden::Etcd } else { Hidden::Nothing },
-        ..on("cp1 w1", "k3s")
+        ..on("cp1 w1", "none")
     };
     assert_eq!(false_alarms(site, &plain), Vec::<String>::new());
 }

@@ -4,6 +4,7 @@
 #
 #   bed.sh run new|old three|single|bare
 #   bed.sh run k3s three|single
+#   bed.sh run new vm
 #
 # It runs until the end of stdin (Ctrl-D). When the cluster is ready, it prints the ID of the first process in the outer
 # namespaces, and the folder of the cluster. Needs root, and `../build.sh new`, `old` or `k3s`.
@@ -11,6 +12,7 @@
 #   three    cp1, cp2, cp3 behind a load balancer, and w1
 #   single   cp1, w1, w2
 #   bare     the same, with plain bridges in place of Calico or Flannel, and without DNS
+#   vm       cp1, and w1 as a virtual machine, with Flannel and IPVS; needs `../build.sh vm`
 set -euo pipefail
 shopt -s extglob
 
@@ -175,6 +177,10 @@ form_cluster() {
 		# shellcheck source=../k3s/cluster.sh
 		. "$here/../k3s/cluster.sh"
 		form_k3s
+	elif [ "$SHAPE" = vm ]; then
+		# shellcheck source=../vm/cluster.sh
+		. "$here/../vm/cluster.sh"
+		form_vm
 	else
 		form_kubeadm
 	fi
@@ -228,6 +234,8 @@ run() { # cluster, shape
 	bed=$(cd "$here/../../.." && pwd)/target/testbed
 	export CLUSTER=$1 SHAPE=$2 BIN=${TESTBED_BIN:-$bed/bin-newest} HOSTS='cp1 w1 w2' ENDPOINT=
 	[ "$SHAPE" != three ] || HOSTS='cp1 cp2 cp3 w1' ENDPOINT=10.77.0.1:6443
+	[ "$SHAPE" != vm ] || HOSTS='cp1 w1'
+	[[ $SHAPE != vm || -d $BIN/vm ]] || die "the disk of the virtual machine is missing: run 'tests/testbed/build.sh vm' first"
 	IMAGE=$(readlink -e "$BIN/host-$1") || die "the image of the hosts is missing: run 'tests/testbed/build.sh $1' first"
 	all=$(realpath "$bed")/kubeadm
 	mkdir -p "$all"
@@ -274,9 +282,9 @@ take_down() {
 }
 
 case $* in
-'run '@(new|old)' '@(three|single|bare) | 'run k3s '@(three|single)) run "$2" "$3" ;;
+'run '@(new|old)' '@(three|single|bare) | 'run k3s '@(three|single) | 'run new vm') run "$2" "$3" ;;
 inside) inside ;;
 form) form_cluster ;;
 'bridges '*) . "$BED/settings" && "$@" ;;
-*) die "usage: bed.sh run new|old|k3s three|single|bare" ;;
+*) die "usage: bed.sh run new|old|k3s three|single|bare|vm" ;;
 esac

@@ -13,6 +13,7 @@ set -euo pipefail
 
 . "${BED:?the folder of the bed}/settings"
 name=$2
+[ "$SHAPE-$name" != vm-w1 ] || exec "$(dirname "$0")/../vm/host.sh" "$@"
 disk=$BED/hosts/$name
 case $name in
 cp[123]) number=${name#cp} ;;

@@ -7,7 +7,7 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 bin=$1
 store=$2
-declare -A programs=([calico]=calico-node [flannel]=flanneld [cilium]=cilium-agent [coredns]=coredns)
+declare -A programs=([calico]=calico-node [flannel]=flanneld [flannel_nft]=flanneld [cilium]=cilium-agent [coredns]=coredns)
 
 put() { install -D "$1" "$root$2"; }
 
@@ -63,11 +63,13 @@ calico() {
 }
 
 flannel() {
-	packet_filter legacy
+	packet_filter "${1:-legacy}"
 	put "$bin/flanneld" /opt/bin/flanneld
 	libraries "$bin/flanneld"
 	put "$bin/flannel" /flannel
 }
+
+flannel_nft() { flannel nft; }
 
 cilium() {
 	local name

@@ -1,0 +1,163 @@
+//! What needs a kernel, a clock and a boot of its own. w1 is a virtual machine.
+
+use testsupport::Ran;
+
+use crate::{
+    healthy,
+    nodes::{errors::first_hint, reboot::rebooting, reset},
+    site::{Site, until},
+};
+
+/// It takes memory until little is left. The kubelet can evict no part of a service.
+const LEAK: &str = r#"systemd-run -u leak -p OOMScoreAdjust=-1000 perl -e '
+    sub left { open my $file, "/proc/meminfo"; /MemAvailable: +(\d+)/ and return $1 while <$file> }
+    push @kept, "x" x 4e6 while left() > 190000; sleep'"#;
+/// SSH is not tracked, or nothing could read the node.
+const FLOOD: &str = r#"iptables -t raw -I PREROUTING -p tcp --dport 22 -j NOTRACK; iptables -t raw -I OUTPUT -p tcp --sport 22 -j NOTRACK
+sysctl -w net.netfilter.nf_conntrack_max=300
+systemd-run -u flood perl -MIO::Socket::INET -e '$server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:7000", Listen => 9);
+    while (1) { $client = IO::Socket::INET->new(PeerAddr => "127.0.0.1:7000", Timeout => 1) and push @kept, $client, scalar $server->accept }'
+until dmesg | grep 'table full'; do sleep 1; done"#;
+
+impl Site {
+    /// On another host, these commands would change this machine.
+    #[track_caller]
+    fn in_vm(&self, lines: &str) -> String {
+        self.sh("w1", &format!("grep -q testbed.vm /proc/cmdline\n{lines}"))
+    }
+
+    fn boot_vm(&self) {
+        self.in_vm("sync");
+        self.cluster.host("w1").power_off();
+        self.power_on("w1");
+    }
+}
+
+fn repair(site: &Site) -> Ran {
+    site.incident("evacuate NODE --repair --sudo", "w1 --yes")
+}
+
+/// The first line has the cause, and its step is pasted.
+#[track_caller]
+fn follow_cause(site: &Site, cause: &str, evidence: &str) {
+    let ran: Ran = repair(site).expect(4);
+    let first: Option<&str> = ran.stderr.lines().find(|line| !line.starts_with("waiting"));
+    assert!(first.is_some_and(|line| line.contains(cause)), "{cause:?} is not first");
+    // A reboot can end the connection before the command returns.
+    let hint: &str = first_hint(ran.says(evidence));
+    assert!(
+        site.try_follow(hint) || hint.contains("systemctl reboot"),
+        "cannot follow {hint}"
+    );
+}
+
+pub fn healthy(site: &Site) {
+    site.in_vm("test -e /sys/fs/cgroup/cgroup.controllers; ipvsadm -Sn | grep 10.96.0.10:53");
+    healthy::as_installed(site);
+}
+
+pub fn ipvs(site: &Site) {
+    site.in_vm("ipvsadm -D -u 10.96.0.10:53");
+    site.follow(&site.cause("--only=C40", "the Service kube-system/kube-dns"));
+    site.holds("nodes pods traffic");
+}
+
+pub fn swap(site: &Site) {
+    site.in_vm("mkswap /dev/vdb; echo '/dev/vdb none swap sw 0 0' >>/etc/fstab");
+    site.refuses("w1 --reboot", "/dev/vdb in /etc/fstab");
+    site.boot_vm();
+    site.in_vm("grep vdb /proc/swaps");
+    repair(site).expect(0).says("swap is on");
+    rebooting(site, "w1", || {
+        drop(site.incident("evacuate NODE --reboot --sudo", "w1 --yes").expect(0))
+    });
+    site.in_vm("! grep vdb /proc/swaps");
+}
+
+pub fn module(site: &Site) {
+    let fix = || site.incident("cni-purge doctor --probe --fix --sudo", "--yes");
+    // As a rule of hardening does it.
+    site.in_vm(
+        "rm /etc/modules-load.d/k8s.conf; rmmod br_netfilter; echo 'install br_netfilter /bin/true' >/etc/modprobe.d/site.conf",
+    );
+    site.cause("", "the module br_netfilter is not loaded");
+    fix().says("C16 undone");
+    site.in_vm("! grep -r -e br_netfilter -e bridge-nf /etc/modules-load.d /etc/sysctl.d || exit 1; rm /etc/modprobe.d/site.conf");
+    fix().expect(0).says("C16 fixed");
+    site.boot_vm();
+    site.in_vm("grep 1 /proc/sys/net/bridge/bridge-nf-call-iptables");
+}
+
+pub fn clock(site: &Site) {
+    site.in_vm("timedatectl set-ntp false; date -s '-1 day'");
+    follow_cause(site, "behind yours", "is not valid there");
+    until("the time", || {
+        site.in_vm("timedatectl show -P NTPSynchronized").contains("yes")
+    });
+    repair(site).expect(0).says_nothing_of("clock");
+}
+
+pub fn read_only(site: &Site) {
+    let before: Option<String> = site.cluster.host("w1").boot_id();
+    site.in_vm("sync; echo drill >/sys/fs/ext4/vda/trigger_fs_error");
+    follow_cause(site, "the file system at / is read-only", "EXT4-fs error (device vda)");
+    until("the next boot", || {
+        site.cluster.host("w1").boot_id().is_some_and(|id| Some(id) != before)
+    });
+    site.holds("nodes");
+    repair(site).expect(0);
+}
+
+pub fn memory(site: &Site) {
+    site.in_vm(LEAK);
+    site.admin("kubectl wait --for=condition=MemoryPressure --timeout=170s node/w1");
+    follow_cause(site, "of memory are available", "perl in leak.service");
+    // The kernel ends this one itself.
+    site.in_vm(r#"! choom -n 1000 -- perl -e 'push @kept, "x" x 4e6 while 1'; systemctl reset-failed"#);
+    let ran: Ran = repair(site).expect(4);
+    ran.says("its memory had run out").says("Out of memory: Killed process");
+    let wait: String = ran.hint("kubectl wait");
+    site.try_admin(&format!("timeout 170 {wait}"));
+    site.try_admin(&format!("timeout 170 {wait}"));
+    site.admin(&format!(
+        "{wait}; kubectl delete pods -A --field-selector=status.phase=Failed"
+    ));
+    site.holds("nodes");
+    // The line of the kernel is still there.
+    repair(site).expect(0).says_nothing_of("memory");
+}
+
+pub fn conntrack(site: &Site) {
+    site.in_vm(FLOOD);
+    site.cause("", "its table of conntrack is full");
+    follow_cause(site, "its table of conntrack is full", "table full, dropping packet");
+    site.in_vm("systemctl stop flood; iptables -t raw -F");
+    repair(site).expect(0).says_nothing_of("conntrack");
+}
+
+pub fn rejoin_after_power_cut(site: &Site) {
+    site.cluster.host("w1").power_off();
+    site.power_on("w1");
+    reset::restoring(site, || drop(site.rejoin("w1")));
+}
+
+/// The pods of a node with these settings end after some minutes.
+pub fn cgroup_driver(site: &Site) {
+    site.spend("");
+    site.differ(&["containerd-1"]);
+    site.in_vm("sed -i /SystemdCgroup/d /etc/containerd/config.toml");
+    site.boot_vm();
+    follow_cause(site, "that of containerd is cgroupfs", "SystemdCgroup");
+    repair(site).expect(0);
+}
+
+pub fn reset(site: &Site) {
+    site.spend("w1");
+    site.in_vm("ipvsadm -A -t 192.0.2.7:80");
+    site.incident("evacuate NODE --reset --sudo", "w1 --yes").expect(0);
+    reset::assert_reset(site, "w1");
+    assert_eq!(
+        site.in_vm("ipvsadm -Sn; ipset list -n; ls /sys/class/net | grep ipvs || :"),
+        "-A -t 192.0.2.7:80 -s wlc\n"
+    );
+}
