@@ -17,7 +17,8 @@ own_proxy_for_cp1() {
 	local manifests on_node='{"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": "NODE"}}}}}'
 	manifests=$(kubectl -n kube-system get configmap/kube-proxy daemonset/kube-proxy -o yaml)
 	kubectl -n kube-system patch daemonset kube-proxy -p "${on_node/NODE/w1}"
-	sed -E 's/^( {4}| {12})name: kube-proxy$/&-cp1/; s/mode: ipvs/mode: iptables/; s/maxPerCore: null/maxPerCore: 0/
+	sed -E 's/^    name: kube-proxy$/&-cp1/; /- configMap:/,/name:/s/name: kube-proxy$/&-cp1/
+		s/mode: ipvs/mode: iptables/; s/maxPerCore: null/maxPerCore: 0/
 		s|kubernetes.io/os: linux|kubernetes.io/hostname: cp1|; /^ *(uid|resourceVersion):/d' <<<"$manifests" | kubectl create -f -
 }
 

@@ -33,7 +33,9 @@ make_root() {
 	rm "$units"/systemd-{modules-load,udevd,remount-fs,timesyncd,networkd,logind,random-seed}.service "$units/dev-mqueue.mount"
 	download "$root/packages" "$root/var/lib/dpkg/status" udev e2fsprogs ipvsadm systemd-timesyncd
 	printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$root/usr/sbin/policy-rc.d"
-	DEBIAN_FRONTEND=noninteractive chroot "$root" sh -c 'dpkg -i /packages/*.deb' >"$part/dpkg.log" 2>&1 || { tail "$part/dpkg.log" >&2 && exit 1; }
+	# e2fsprogs needs its libraries before it is unpacked.
+	DEBIAN_FRONTEND=noninteractive chroot "$root" sh -c 'dpkg -i /packages/l*.deb && dpkg -i /packages/[!l]*.deb' >"$part/dpkg.log" 2>&1 ||
+		{ tail "$part/dpkg.log" >&2 && exit 1; }
 	rm -r "$root"/{packages,usr/sbin/policy-rc.d}
 	for unit in systemd-networkd systemd-timesyncd; do chroot "$root" systemctl --quiet enable $unit; done
 	chroot "$root" systemctl --quiet disable ipvsadm 2>/dev/null
