@@ -43,6 +43,11 @@ fn help_of_all_flags() {
           --delete-emptydir-data[=<BOOL>]
               Also evict pods that use emptyDir volumes; the data in these volumes is lost
 
+          --require-room[=<BOOL>]
+              Refuse before the cordon if the last Ready replica of a workload fits on no other node
+
+              Without this flag that is a warning, because an autoscaler may add a node
+
           --ignore-daemonsets[=<BOOL>]
               Accepted for compatibility with kubectl drain: pods of DaemonSets always stay
 

@@ -213,6 +213,16 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
     filters.push((r"expires in at most [0-9]+s", "expires in at most TIME"));
     filters.push((r"127\.0\.0\.1:[0-9]+", "127.0.0.1:PORT"));
     filters.push((r"gets no node: .*", "gets no node: REASONS"));
+    // The nodes of other tests have another label.
+    filters.push((
+        r"its nodeSelector testbed/group=\S+ excludes [-a-z0-9]+(, [-a-z0-9]+)*( and [0-9]+ more)?",
+        "this run empties every node",
+    ));
+    filters.push(("; this run empties every node", ""));
+    filters.push((
+        r"hint: (if \S+ suits it, run '[^']*'|add a node with testbed/group=\S+ or change that nodeSelector)",
+        "hint: add a node",
+    ));
     // Nodes of other tests add reasons why a pod does not fit, and their number differs.
     const OTHERS: [(&str, &str); 4] = [
         (

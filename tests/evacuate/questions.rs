@@ -8,7 +8,7 @@ use testsupport::Shape;
 use crate::{fence::kit::Dead, kit, place::Place};
 
 /// The output of a run on a terminal, with this input.
-fn typed(command: &Command, answer: &str) -> String {
+pub fn typed(command: &Command, answer: &str) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     let words: Vec<String> = words.map(|word| format!("'{}'", word.to_str().unwrap())).collect();
     let mut script = Command::new("script");

@@ -10,6 +10,8 @@ mod jobs;
 mod locks;
 #[path = "reports/narrow.rs"]
 mod narrow;
+#[path = "reports/obstacles.rs"]
+mod obstacles;
 #[path = "reports/operators.rs"]
 mod operators;
 #[path = "reports/outages.rs"]

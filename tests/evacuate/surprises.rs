@@ -67,9 +67,7 @@ fn the_last_node_of_a_workload_with_a_budget() {
     ran.says("allows 1 eviction, then waits for a replacement that no other node can run")
         .says_nothing_of("drained");
     place.evacuate(&["--on-blocked=fail"]).expect(3);
-    place
-        .start(&[])
-        .wait_for("a replacement is Pending without a node: add or uncordon a node");
+    place.start(&[]).wait_for("a replacement has no node");
 }
 
 #[test]

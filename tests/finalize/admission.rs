@@ -86,11 +86,12 @@ fn s06_the_status_is_another_way() {
     --- stderr
     namespace/s06 has been Terminating for TIME: 1 cause holds it
     * ingress.networking.k8s.io s06/web waits for aws-load-balancer-controller to remove its finalizer ingress.k8s.aws/resources
-        aws-load-balancer-controller: state unknown (no workload in this cluster is named *aws-load-balancer-controller* (usually in kube-system): it is uninstalled, or does not run in a pod)
+        aws-load-balancer-controller: state unknown (no workload has its usual name: it is uninstalled, or does not run in a pod)
         the finalizer ensures that the ALB and its target groups are deleted before the Ingress
         webhook deny.example.com does not respond (Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found); no other webhook or policy reviews this object, so the finalizer can be removed through the subresource status
         possible steps:
-          by hand     start the controller; if the finalizer stays: check the log of the controller for missing IAM permissions and for deletion_protection; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     start the controller
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the ALB stays and is billed (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster

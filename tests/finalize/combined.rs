@@ -39,7 +39,8 @@ fn three_causes_at_once() {
         service controller in cloud-controller-manager: state unknown (Lease kube-system/cloud-controller-manager does not exist)
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
         possible steps:
-          by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     start the controller
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed (--force-up-to=strip)
     * webhook three.example.com of validatingwebhookconfiguration/three does not respond, so the API server refuses DELETE
         service default/nope: dead (it does not exist)

@@ -24,7 +24,8 @@ fn s10_a_load_balancer_without_a_cloud() {
         service controller in cloud-controller-manager: state unknown (Lease kube-system/cloud-controller-manager does not exist)
         the finalizer ensures that the load balancer in the cloud is deleted before the Service
         possible steps:
-          by hand     start the controller; if the finalizer stays: check the cloud credentials of cloud-controller-manager; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     start the controller
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer can stay in the cloud and be billed; check afterwards, outside of the cluster: load balancer a1b2c3.elb.example.com (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
@@ -61,10 +62,11 @@ fn s11_an_attachment_whose_driver_is_gone() {
     --- stderr
     volumeattachment.storage.k8s.io/s11 has been Terminating for TIME: 1 cause holds it
     * volumeattachment.storage.k8s.io/s11 waits for csi-attacher sidecar of the CSI driver to remove its finalizer external-attacher/ebs-csi-aws-com
-        csi-attacher sidecar of the CSI driver: state unknown (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller: it is uninstalled, or does not run in a pod)
+        csi-attacher sidecar of the CSI driver: state unknown (no workload has its usual name: it is uninstalled, or does not run in a pod)
         the finalizer ensures that the disk is detached from the node before the VolumeAttachment is deleted
         possible steps:
-          by hand     before the controller runs: check that the node no longer writes to the disk; start the controller; if the finalizer stays: check in the storage system whether the disk is still attached, and read the log of the CSI driver; if the controller no longer exists: save the data that you still need, then remove the finalizer
+          by hand     start the controller, but first: check that the node no longer writes to the disk
+          by hand     if the controller no longer exists: save the data that you still need, then remove the finalizer
           strip       [loses data] remove this finalizer; the disk can stay attached to the old node while a second node writes to it (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this loses data
@@ -75,10 +77,11 @@ fn s11_an_attachment_whose_driver_is_gone() {
     --- stderr
     persistentvolume/s11 has been Terminating for TIME: 1 cause holds it
     * persistentvolume/s11 waits for csi-attacher sidecar of the CSI driver to remove its finalizer external-attacher/ebs-csi-aws-com
-        csi-attacher sidecar of the CSI driver: state unknown (no workload in this cluster is named csi-attacher*, *-csi-*controller*, csi-*-controller, csi-cinder-controllerplugin, *csi-*-provisioner*, *.csi.ceph.com-ctrlplugin, trident-controller: it is uninstalled, or does not run in a pod)
+        csi-attacher sidecar of the CSI driver: state unknown (no workload has its usual name: it is uninstalled, or does not run in a pod)
         the finalizer ensures that the PersistentVolume exists while a VolumeAttachment needs it to detach the disk
         possible steps:
-          by hand     start the controller; if the finalizer stays: wait until no pod uses the volume, and check status.detachError of its VolumeAttachment; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     start the controller
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the disk can stay attached to its node, because the attacher cannot finish its VolumeAttachment without the PersistentVolume (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
@@ -101,7 +104,8 @@ fn a_controller_that_runs_outside_of_the_cluster() {
         GKE ingress controller, run by Google: state unknown (it does not run in a pod of this cluster)
         the finalizer ensures that the load balancer in Google Cloud is deleted before the Ingress
         possible steps:
-          by hand     check that the controller runs; if the finalizer stays: read the error in the GarbageCollection events of the Ingress; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     check that the controller runs; if so, read the error in the GarbageCollection events of the Ingress
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the load balancer in Google Cloud can stay and be billed (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster
@@ -158,11 +162,12 @@ fn s21_a_node_whose_autoscaler_is_gone() {
     --- stderr
     node/s21 has been Terminating for TIME: 1 cause holds it
     * node/s21 waits for karpenter to remove its finalizer karpenter.sh/termination
-        karpenter: state unknown (no workload in this cluster is named *karpenter* (usually in kube-system, karpenter): it is uninstalled, or does not run in a pod)
+        karpenter: state unknown (no workload has its usual name: it is uninstalled, or does not run in a pod)
         the finalizer ensures that the node is drained and its machine is terminated before the object is deleted
         Event from node-controller TIME ago: RegisteredNode: Node s21 event: Registered Node s21 in Controller
         possible steps:
-          by hand     start the controller; if the finalizer stays: check which pods block its drain; EKS and AKS can run karpenter outside of the cluster; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
+          by hand     start the controller
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the machine can keep running and be billed until its NodeClaim is deleted (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this leaves resources outside of the cluster

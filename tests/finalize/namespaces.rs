@@ -51,10 +51,10 @@ fn s13_a_foreign_finalizer_on_the_namespace() {
     --- stderr
     namespace/s13 has been Terminating for TIME: 1 cause holds it
     * namespace/s13 waits for Rancher server, through its cluster agent to remove its finalizer controller.cattle.io/namespace-auth
-        Rancher server, through its cluster agent: state unknown (no workload in this cluster is named *rancher, cattle-cluster-agent (usually in cattle-system): it is uninstalled, or does not run in a pod)
+        Rancher server, through its cluster agent: state unknown (no workload has its usual name: it is uninstalled, or does not run in a pod)
         the finalizer ensures that Rancher notices the deletion, and then removes the namespace from the cluster roles of its project
         possible steps:
-          by hand     start the controller; if the finalizer stays: check that the cluster is connected to Rancher; if the controller no longer exists: remove the finalizer
+          by hand     start the controller
           strip       remove this finalizer; the cluster roles of its project can still name the deleted namespace (--force-up-to=strip)
       hint: the next step is 'strip': re-run with --force-up-to=strip to allow it
     --- exit Some(0)

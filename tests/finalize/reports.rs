@@ -18,12 +18,16 @@ pub mod gates;
 mod graces;
 #[path = "reports/leases.rs"]
 mod leases;
+#[path = "reports/listed.rs"]
+mod listed;
 #[path = "reports/off.rs"]
 mod off;
 #[path = "reports/ownership.rs"]
 mod ownership;
 #[path = "reports/plans.rs"]
 mod plans;
+#[path = "reports/provisioners.rs"]
+mod provisioners;
 #[path = "reports/refusals.rs"]
 mod refusals;
 #[path = "reports/screens.rs"]

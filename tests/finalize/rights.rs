@@ -147,7 +147,7 @@ fn rights_that_hide_who_uses_a_claim() {
         pvc-protection-controller in kube-controller-manager: cannot be checked (cannot determine what uses the object: pods is forbidden: User "blind-user" cannot list resource "pods" in API group "" in the namespace "blind")
         the finalizer ensures that a claim exists while a scheduled pod uses it, even a completed pod
         possible steps:
-          by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
+          by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim
           strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it (--force-up-to=strip --even-if-alive)
       hint: ask for the ClusterRole kubectl-finalize-look: finalize cannot check whether the controller is alive
     --- exit Some(0)
@@ -159,7 +159,7 @@ fn rights_that_hide_who_uses_a_claim() {
         pvc-protection-controller in kube-controller-manager: cannot be checked (cannot determine what uses the object: pods is forbidden: User "blind-user" cannot list resource "pods" in API group "" in the namespace "blind")
         the finalizer ensures that a claim exists while a scheduled pod uses it, even a completed pod
         possible steps:
-          by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim; check that kube-controller-manager runs
+          by hand     to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; delete the pods that use the claim
           strip       [loses data] remove this finalizer; the volume can be deleted with its data while a pod uses it (--force-up-to=strip --even-if-alive)
     --- stderr
     error: persistentvolumeclaim blind/data is still held; nothing was changed

@@ -294,12 +294,11 @@ fn known_finalizer_of_a_controller_without_the_right() {
     namespace/named-after has been Terminating for TIME: 1 cause holds it
     * configmap named-after/a waits for controller of Rancher, K3s, RKE2 or Harvester to remove its finalizer wrangler.cattle.io/x
         controller of Rancher, K3s, RKE2 or Harvester: dead (deployment cattle-system/rancher is scaled to 0)
-        the finalizer ensures that its controller cleans up before the object is deleted
         its ServiceAccount cattle-system/rancher cannot update or patch configmaps in namespace named-after
         possible steps:
+          by hand     grant that in all namespaces, because a Terminating one takes no RoleBinding: 'kubectl create clusterrole kubectl-finalize-rancher-configmaps --verb=get,list,watch,update,patch --resource=configmaps && kubectl create clusterrolebinding kubectl-finalize-rancher-configmaps --clusterrole=kubectl-finalize-rancher-configmaps --serviceaccount=cattle-system:rancher'
+          by hand     revoke it when the object is deleted: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-rancher-configmaps'
           by hand     scale deployment cattle-system/rancher to 1, after you have allowed it to change the object: 'kubectl scale deployment/rancher -n cattle-system --replicas=1'
-          by hand     allow it to change configmaps in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-rancher-configmaps --verb=get,list,watch,update,patch --resource=configmaps', then 'kubectl create clusterrolebinding kubectl-finalize-rancher-configmaps --clusterrole=kubectl-finalize-rancher-configmaps --serviceaccount=cattle-system:rancher'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-rancher-configmaps'
-          by hand     start the controller; if the finalizer stays: check its log, and the events of the object; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; what the controller deletes can stay, for example a cluster with its machines (--force-up-to=strip)
     --- stderr
     error: namespace/named-after is still held; nothing was changed

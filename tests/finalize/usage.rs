@@ -275,6 +275,7 @@ fn the_short_help() {
       neutralise   bypass a dead webhook until the run ends
       strip        remove a finalizer, so that its cleanup never happens
       finalize     remove a namespace without the content that cannot be listed
+    Some steps also need --even-if-alive, --powered-off or --leave-behind.
 
     Flags of all plugins:
           --dry-run=client      Show what would happen, and change nothing

@@ -333,7 +333,8 @@ bin=${TESTBED_BIN:-$bed/bin${KUBE:+-$KUBE}}
 chosen=
 for part in "${@:-test}"; do
 	case $part in
-	demo | finalize) chosen+=" $control_plane" ;;
+	demo) chosen+=" $control_plane" ;;
+	finalize) chosen+=" $control_plane etcdctl" ;;
 	demo-etcd) chosen+=" etcd etcdctl" ;;
 	demo-nodes)
 		prepare_hosts

@@ -14,10 +14,10 @@ use upkeep::{
 use crate::{
     drive::{Ended, saving::RunBackup},
     engine::{State, event::Outcome, states::NodeState},
-    facts::{Budget, Uid},
+    facts::{Budget, Owner, Uid},
     gather::{Lists, obstacles, sandboxes},
     leftovers::leftovers,
-    preflight::preview::Preview,
+    preflight::{capacity::Fit, preview::Preview},
     render::{self, document, moves::Candidate},
     rules::{
         aftermath::{Aftermath, Placed},
@@ -145,9 +145,22 @@ impl After<'_> {
         };
         // After a step, pods can wait for the uncordon that follows.
         let sound: BTreeSet<&Uid> = render::moves::owners(&pods, |pod| pod.is_sound || self.has_step);
-        owners.retain(|(owner, _)| !sound.contains(&owner.uid));
+        let placed: BTreeSet<&Uid> = render::moves::owners(&pods, |pod| pod.has_node() || self.has_step);
+        // The run waits for the answer of the scheduler only where preflight had a doubt.
+        let doubtful: BTreeSet<&Uid> = self.in_doubt(state);
+        owners
+            .retain(|(Owner { uid, .. }, _)| !sound.contains(uid) || (doubtful.contains(uid) && !placed.contains(uid)));
         let causes: Option<Vec<Finding>> = self.causes(&owners, Vec::new(), end).await;
         (Some(pods), causes.unwrap_or_else(|| Vec::from_iter(unchecked(&owners))))
+    }
+
+    /// The controllers of the pods for which preflight has found no room.
+    fn in_doubt<'s>(&self, state: &'s State) -> BTreeSet<&'s Uid> {
+        let plans = self.preview.going();
+        let plans = plans.filter(|plan| !matches!(plan.fit, Some(Fit::Fits { .. })));
+        let pods: BTreeSet<&Uid> = plans.map(|plan| &plan.pod.uid).collect();
+        let gone = state.departed().iter().filter(|gone| pods.contains(&gone.pod.uid));
+        gone.filter_map(|gone| Some(&gone.owner.as_ref()?.uid)).collect()
     }
 
     /// Nothing if the pods cannot be read.
@@ -159,7 +172,14 @@ impl After<'_> {
             .collect();
         let (mut findings, mut pauses) = (None::<Vec<Finding>>, PAUSES.into_iter());
         while let Ok(Ok((pods, workloads))) = timeout_at(end, obstacles::read(&self.lists, &namespaces, true)).await {
-            let seen = Aftermath { pods, workloads };
+            let obstacles = self.preview.outages.obstacles.iter();
+            let seen = Aftermath {
+                pods,
+                workloads,
+                obstacles: obstacles
+                    .map(|(owner, why)| (owner.clone(), why.text.clone()))
+                    .collect(),
+            };
             findings = Some(
                 budgets
                     .iter()

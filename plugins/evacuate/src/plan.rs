@@ -441,7 +441,7 @@ async fn rights(connection: &Connection, preview: &Preview, settings: &Settings,
 fn important(preview: &Preview) -> impl Iterator<Item = &Finding> {
     let left = preview.pods.iter().filter(|p| !p.verdict.goes);
     let why: BTreeSet<&str> = left.flat_map(|p| &p.verdict.reasons).map(|r| r.id).collect();
-    let findings = preview.findings.iter();
+    let findings = preview.shown();
     findings.filter(move |f| f.severity >= Severity::Warning || why.contains(f.id))
 }
 

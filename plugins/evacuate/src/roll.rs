@@ -30,6 +30,15 @@ use crate::{
 
 type StepResult = std::result::Result<(), String>;
 
+/// How the batches are drained, besides [`Roll::options`].
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Manner {
+    /// See [`Roll::run_part`].
+    pub is_part: bool,
+    /// `--require-room`, checked again before each batch.
+    pub requires_room: bool,
+}
+
 /// Work on empty nodes. Only one batch is cordoned at a time.
 pub struct Roll<'a> {
     /// The cluster.
@@ -70,7 +79,11 @@ impl Roll<'_> {
         let run = Maintenance::new(ui, self.options.dry_run);
         let work = async {
             Ok(match run.begin(None).await? {
-                Some(permit) => permit.finishing(self.all_batches(permit, ui, false, step)).await,
+                Some(permit) => {
+                    permit
+                        .finishing(self.all_batches(permit, ui, Manner::default(), step))
+                        .await
+                }
                 None => self.plan(ui).await?.run(ui, None).await,
             })
         };
@@ -89,7 +102,8 @@ impl Roll<'_> {
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
-        self.until_failure(permit, ui, false, unfinished, step).await
+        self.until_failure(permit, ui, Manner::default(), unfinished, step)
+            .await
     }
 
     /// As [`Roll::try_run`], but only the error has the states of the nodes, so that the command prints one ending.
@@ -103,14 +117,18 @@ impl Roll<'_> {
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
-        self.until_failure(permit, ui, true, unfinished, step).await
+        let manner = Manner {
+            is_part: true,
+            requires_room: false,
+        };
+        self.until_failure(permit, ui, manner, unfinished, step).await
     }
 
-    async fn until_failure(
+    pub(crate) async fn until_failure(
         &self,
         permit: Permit<'_>,
         ui: &Ui,
-        is_part: bool,
+        manner: Manner,
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
@@ -121,7 +139,7 @@ impl Roll<'_> {
                 String::new()
             })
         };
-        let run: Run = Box::pin(self.all_batches(permit, ui, is_part, step)).await?;
+        let run: Run = Box::pin(self.all_batches(permit, ui, manner, step)).await?;
         let error: Error = match failure.take() {
             Some(error) => error,
             None if run.exit == Exit::Done => return Ok(()),
@@ -147,7 +165,7 @@ impl Roll<'_> {
         &self,
         permit: Permit<'_>,
         ui: &Ui,
-        is_part: bool,
+        manner: Manner,
         step: impl AsyncFn(&str) -> StepResult,
     ) -> Result<Run> {
         let mut whole = Run {
@@ -159,7 +177,8 @@ impl Roll<'_> {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
             let mut plan = Box::pin(self.plan_for(options, permit.identity(), ui)).await?;
-            plan.set_part(is_part);
+            plan.set_part(manner.is_part);
+            plan.judge_outages(manner.requires_room);
             plan.confirm_part(ui).await?;
             if let Err(error) = permit.check().await {
                 return Ok(Run {

@@ -91,6 +91,7 @@
   risk: external
   leaks:
     - {what: volume handle, at: /spec/csi/volumeHandle}
+  patches: true
   source: https://github.com/kubernetes-sigs/sig-storage-lib-external-provisioner/blob/master/controller/controller.go
   symbol: deleteVolumeOperation
   checked: {date: 2026-12-23, release: v13.0.0}

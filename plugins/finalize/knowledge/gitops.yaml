@@ -8,8 +8,11 @@
   protects: "that the objects of the Application are deleted from the target cluster first"
   stripped: "the deployed objects stay, also if they are in another cluster"
   first: "back up the data of the deployed objects"
-  right: "check which of the deployed objects are still Terminating"
+  right: "read the conditions of the Application, and check that the controller reaches its destination"
   risk: external
+  dependents:
+    at: [/status/resources]
+    here: {/spec/destination/server: "https://kubernetes.default.svc", /spec/destination/name: in-cluster}
   source: https://github.com/argoproj/argo-cd/blob/master/controller/appcontroller.go
   symbol: finalizeApplicationDeletion
   checked: {date: 2026-12-23, release: master}
@@ -69,6 +72,7 @@
   first: "back up the data of the objects that its Applications deployed"
   right: "check which of its Applications are still Terminating"
   risk: data
+  dependents: {at: [/status/resources]}
   source: https://github.com/argoproj/argo-cd/blob/master/applicationset/controllers/applicationset_controller.go
   symbol: removeOwnerReferencesOnDeleteAppSet
   checked: {date: 2026-12-23, release: master}
@@ -85,6 +89,7 @@
   first: "suspend the Kustomization to keep its objects"
   right: "check the log of kustomize-controller for objects that it cannot delete"
   risk: external
+  dependents: {at: [/status/inventory/entries], here: {/spec/kubeConfig: null}}
   source: https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go
   symbol: finalizerShouldDeleteResources
   checked: {date: 2026-12-26, release: main}
@@ -100,6 +105,7 @@
   stripped: "the Helm release and its objects stay, also in another cluster if spec.kubeConfig is set"
   first: "suspend the HelmRelease to keep the Helm release"
   risk: external
+  dependents: {at: [/status/inventory/entries], here: {/spec/kubeConfig: null}}
   source: https://github.com/fluxcd/helm-controller/blob/main/internal/controller/helmrelease_controller.go
   symbol: reconcileDelete
   checked: {date: 2026-12-26, release: main}
@@ -188,6 +194,7 @@
   first: "save all Flux objects"
   right: "wait up to 10 minutes: flux-operator waits until the Deployments and CRDs of Flux are deleted"
   risk: orphans
+  dependents: {at: [/status/inventory/entries]}
   source: https://github.com/controlplaneio-fluxcd/flux-operator/blob/main/internal/controller/fluxinstance_uninstaller.go
   symbol: uninstall
   checked: {date: 2026-12-23, release: main}
@@ -203,6 +210,7 @@
   stripped: "the objects in its inventory stay, and flux-operator no longer manages them"
   first: "annotate it with fluxcd.controlplane.io/reconcile=disabled to keep its objects"
   risk: orphans
+  dependents: {at: [/status/inventory/entries]}
   source: https://github.com/controlplaneio-fluxcd/flux-operator/blob/main/internal/controller/resourceset_controller.go
   symbol: uninstall
   checked: {date: 2026-12-23, release: main}
@@ -496,6 +504,7 @@
   first: "back up the data in its cloud resources"
   right: "if its CompositeResourceDefinition is Terminating or deleted, remove the finalizer"
   risk: bookkeeping
+  dependents: {at: [/spec/resourceRefs, /spec/crossplane/resourceRefs]}
   source: https://github.com/crossplane/crossplane/blob/main/internal/controller/apiextensions/composite/reconciler.go
   symbol: RemoveFinalizer
   checked: {date: 2026-12-23, release: main}
@@ -514,6 +523,7 @@
   risk: external
   leaks:
     - {what: composite of the claim, at: /spec/resourceRef/name, inside: true}
+  dependents: {at: [/spec/resourceRef]}
   source: https://github.com/crossplane/crossplane/blob/main/internal/controller/apiextensions/claim/reconciler.go
   symbol: RemoveFinalizer
   checked: {date: 2026-12-23, release: main}

@@ -56,8 +56,8 @@ fn b28_replacements_that_do_not_come_end_the_run() {
     node/b28x-b cordoned
     pod/web-0 evicted
     --- stderr
-    Warning: no other node can run the replacements of these pods: REASONS (b28x/api-0, b28x/web-0)
-      hint: the replacements stay Pending until there is room
+    Warning: the last Ready replicas of StatefulSet b28x/api, StatefulSet b28x/web fit on no other node: this run empties every node (b28x/api-0, b28x/web-0)
+      hint: add a node; --require-room refuses such an outage
     error: node/b28x-a is drained, but replacement pods are not Ready: 1 pod of StatefulSet b28x/web
     error: unable to drain node "b28x-b": not started: replacements for pods of an earlier node are not Ready
     Warning: StatefulSet b28x/web has no Ready pod: pod web-0 gets no node: REASONS

@@ -50,14 +50,14 @@ pub fn missed(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     one   all0-0   evict   30s   fits on 1 node
     one   all0-1   evict   30s   fits on 1 node
-    one   disk0-0   evict   30s   proven impossible: 1 volume node affinity
+    one   disk0-0   evict   30s   proven impossible
     one   dns0-0   evict   30s   fits on 1 node
     one   held0-0   evict   30s   fits on 1 node
     one   only0-0   evict   30s   fits on 1 node
     one   path0-0   evict   30s   fits on 1 node
     one   stays0-0   evict   30s   fits on 1 node
-    Warning: no other node can run the replacement of this pod: 1 volume node affinity (one/disk0-0)
-      hint: the replacement stays Pending until there is room
+    Warning: no other node can run the replacement of this pod: the volume of its claim disk0 (kubernetes.io/hostname=one) excludes one-spare (one/disk0-0)
+      hint: move its data to a volume that other nodes can use
     Warning: this run evicts the last Ready replica of cluster DNS: one/dns0-0
       hint: scale it up first, so that a replica runs on another node
     Warning: 1 pod has finalizer example.com/hold (owner unknown): one/held0-0
@@ -66,8 +66,6 @@ pub fn missed(cluster: &Cluster) {
       hint: the node may never be empty; remove the toleration, or scale down
     Warning: 1 pod uses hostPath volumes, whose data stays on the node: one/path0-0
       hint: the replacement sees the directories of its new node
-    Warning: 1 pod has data on local volumes of the node: one/disk0-0
-      hint: the data stays there, and the replacement stays Pending until the node is back
     Note: this run evicts all 2 Ready replicas of one/all0: one/all0-0, one/all0-1
       hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the drain affects the only Ready replica of one/only0: one/only0-0
@@ -99,8 +97,8 @@ pub fn missed(cluster: &Cluster) {
     two   all0-1   evict   30s   fits on 1 node
     two   all1-0   evict   30s   fits on 1 node
     two   all1-1   evict   30s   fits on 1 node
-    two   disk0-0   evict   30s   proven impossible: 1 volume node affinity
-    two   disk1-0   evict   30s   proven impossible: 1 volume node affinity
+    two   disk0-0   evict   30s   proven impossible
+    two   disk1-0   evict   30s   proven impossible
     two   dns0-0   evict   30s   fits on 1 node
     two   dns1-0   evict   30s   fits on 1 node
     two   held0-0   evict   30s   fits on 1 node
@@ -111,8 +109,10 @@ pub fn missed(cluster: &Cluster) {
     two   path1-0   evict   30s   fits on 1 node
     two   stays0-0   evict   30s   fits on 1 node
     two   stays1-0   evict   30s   fits on 1 node
-    Warning: no other node can run the replacements of these pods: 1 volume node affinity (two/disk0-0, two/disk1-0)
-      hint: the replacements stay Pending until there is room
+    Warning: no other node can run the replacement of this pod: the volume of its claim disk0 (kubernetes.io/hostname=two) excludes two-spare (two/disk0-0)
+      hint: move its data to a volume that other nodes can use
+    Warning: no other node can run the replacement of this pod: the volume of its claim disk1 (kubernetes.io/hostname=two) excludes two-spare (two/disk1-0)
+      hint: move its data to a volume that other nodes can use
     Warning: this run evicts all 2 Ready replicas of cluster DNS: two/dns0-0, two/dns1-0
       hint: scale it up first, so that a replica runs on another node
     Warning: 2 pods have finalizer example.com/hold (owner unknown): two/held0-0, two/held1-0
@@ -121,8 +121,6 @@ pub fn missed(cluster: &Cluster) {
       hint: the node may never be empty; remove the toleration, or scale down
     Warning: 2 pods use hostPath volumes, whose data stays on the node: two/path0-0, two/path1-0
       hint: the replacement sees the directories of its new node
-    Warning: 2 pods have data on local volumes of the node: two/disk0-0, two/disk1-0
-      hint: the data stays there, and the replacement stays Pending until the node is back
     Note: this run evicts all Ready replicas of 2 workloads: two/all0 (2), two/all1 (2) (two/all0-0, two/all0-1, two/all1-0, two/all1-1)
       hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
     Note: the drain affects the only Ready replica of 2 workloads: two/only0, two/only1 (two/only0-0, two/only1-0)

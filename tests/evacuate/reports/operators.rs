@@ -184,14 +184,12 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     --- stderr
     node/r01-pinned-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
-    r01-pinned   osd-HASH   blocked   osd   30s   proven impossible: REASONS
+    r01-pinned   osd-HASH   blocked   osd   30s   proven impossible
     budget/r01-pinned/osd (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
     Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
-    Warning: no other node can run the replacement of this pod: REASONS (r01-pinned/osd-HASH)
-      hint: the replacement stays Pending until there is room
-    Note: the drain affects the only Ready replica of r01-pinned/osd: r01-pinned/osd-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
+      hint: remove the host name from its nodeSelector; --require-room refuses such an outage
     Note: the run can take longer than 30s (the longest grace period, of pod r01-pinned/osd-HASH), because a blocked pod may never be allowed to leave
     Note: node/r01-pinned-a would wait: 1 pod would stay on it until its budget allows the eviction
     --- exit Some(0)
@@ -209,8 +207,8 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     --- stderr
     Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
-    Warning: no other node can run the replacement of this pod: REASONS (r01-pinned/osd-HASH)
-      hint: the replacement stays Pending until there is room
+    Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
+      hint: remove the host name from its nodeSelector; --require-room refuses such an outage
     Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     r01-pinned-a: drained in TIME; 1 pod gone

@@ -55,9 +55,9 @@ fn r07_topology_spread_with_match_label_keys() {
     --- stderr
     node/r07-keys-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
-    r07-keys   web-HASH   evict   30s   proven impossible: 2 topology spread
-    Warning: no other node can run the replacement of this pod: 2 topology spread (r07-keys/web-HASH)
-      hint: the replacement stays Pending until there is room
+    r07-keys   web-HASH   evict   30s   proven impossible
+    Warning: no other node can run the replacement of this pod: its topologySpreadConstraint (maxSkew 1 by kubernetes.io/hostname) excludes r07-keys-b, r07-keys-c (r07-keys/web-HASH)
+      hint: set whenUnsatisfiable of that constraint to ScheduleAnyway
     Note: the run takes at most 30s (the longest grace period, of pod r07-keys/web-HASH)
     --- exit Some(0)
     ");
@@ -123,11 +123,9 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
     --- stderr
     node/r07-resize-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
-    r07-resize   web-HASH   evict   30s   proven impossible: 1 insufficient cpu
-    Warning: no other node can run the replacement of this pod: 1 insufficient cpu (r07-resize/web-HASH)
-      hint: the replacement stays Pending until there is room
-    Note: the drain affects the only Ready replica of r07-resize/web: r07-resize/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    r07-resize   web-HASH   evict   30s   proven impossible
+    Warning: the last Ready replica of Deployment r07-resize/web fits on no other node: its request of 2 cpu excludes r07-resize-b (r07-resize/web-HASH)
+      hint: add a node, or lower that request to the 1 cpu that r07-resize-b has free; --require-room refuses such an outage
     Note: the run takes at most 30s (the longest grace period, of pod r07-resize/web-HASH)
     --- exit Some(0)
     ");
@@ -159,11 +157,9 @@ fn r07_labels_of_namespaces() {
     --- stderr
     node/r07-names-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
-    r07-names   web-HASH   evict   30s   proven impossible: 1 pod anti-affinity
-    Warning: no other node can run the replacement of this pod: 1 pod anti-affinity (r07-names/web-HASH)
-      hint: the replacement stays Pending until there is room
-    Note: the drain affects the only Ready replica of r07-names/web: r07-names/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    r07-names   web-HASH   evict   30s   proven impossible
+    Warning: the last Ready replica of Deployment r07-names/web fits on no other node: its podAntiAffinity (app=hermit) excludes r07-names-b (r07-names/web-HASH)
+      hint: add a node, or make that rule preferred instead of required; --require-room refuses such an outage
     Note: the run takes at most 30s (the longest grace period, of pod r07-names/web-HASH)
     --- exit Some(0)
     ");

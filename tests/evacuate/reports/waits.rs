@@ -45,7 +45,9 @@ fn a_budget_leads_to_the_reason_of_its_replacement() {
         json!({"spec": {"template": {"metadata": metadata}}}),
     );
     crate::scene::cordon(place.cluster(), &place.other, true);
-    waits_for(&place, "gets no node: 0/");
+    let ran: Ran = place.evacuate(&["--timeout=3s"]).expect(5);
+    ran.says("wait-why-b is cordoned")
+        .says_nothing_of("nodes are available");
 
     crate::scene::cordon(place.cluster(), &place.other, false);
     let name: String = wait_for("the replacement", DEFAULT_TIMEOUT, || {
@@ -85,8 +87,9 @@ fn a_budget_leads_to_the_denial_of_its_replacement() {
 
 #[test]
 fn a_slow_server_does_not_hide_the_cause() {
+    needs!(23, "Pod Security");
     let place: Place = one_at_a_time("wait-slow");
-    crate::scene::cordon(place.cluster(), &place.other, true);
+    restrict(&place);
     let link = place.cluster().link();
     let args: [&str; 2] = [&place.node, "--timeout=8s"];
     let mut live = Live::start(command_with(place.cluster(), link.kubeconfig(), &args));

@@ -90,7 +90,7 @@ fn surge_is_refused_for_many_reasons() {
       cause: --surge cannot move deployment.apps surge-no/managed: Scaler night manages the limits of its autoscaler and would undo the surge (surge-no/managed-HASH)
       cause: --surge cannot move deployment.apps surge-no/never-more: its maxSurge is 0: it must not run extra pods (surge-no/never-more-HASH)
       cause: --surge cannot move deployment.apps surge-no/paused: it is paused (surge-no/paused-HASH)
-      cause: --surge cannot move deployment.apps surge-no/pinned: no other node can run a replacement while the old pod runs: REASONS (surge-no/pinned-HASH)
+      cause: --surge cannot move deployment.apps surge-no/pinned: no other node can run a replacement while the old pod runs: its nodeSelector kubernetes.io/hostname=surge-no-a excludes surge-no-b (surge-no/pinned-HASH)
       cause: --surge cannot move deployment.apps surge-no/port: its pods use host port 80/TCP (surge-no/port-HASH)
       cause: --surge cannot move deployment.apps surge-no/recreated: its strategy is Recreate: an old and a new pod must not run at the same time (surge-no/recreated-HASH)
       cause: --surge cannot move deployment.apps surge-no/scaled: several autoscalers scale it (surge-no/scaled-HASH)
@@ -109,6 +109,7 @@ fn surge_is_refused_for_many_reasons() {
       cause: budget surge-no/shut (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (surge-no/shut-HASH)
       cause: budget surge-no/tolerant (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (surge-no/tolerant-HASH)
       hint: change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
+      hint: no replacement can start first: its nodeSelector kubernetes.io/hostname=surge-no-a excludes surge-no-b; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage
       hint: no replacement can start first: its volume claim disk can be used on one node only; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage
       hint: resume the rollout: kubectl -n surge-no rollout resume deployment/paused
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION

@@ -12,7 +12,7 @@ use crate::{
 const RBAC: &str = "rbac.authorization.k8s.io/v1";
 
 /// Creates a definition in the group of another project, and waits until the API server serves it.
-fn define(cluster: &Cluster, group: &str, kind: &str, plural: &str, scope: &str) {
+pub(super) fn define(cluster: &Cluster, group: &str, kind: &str, plural: &str, scope: &str) {
     let name = format!("{plural}.{group}");
     cluster.create(json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": name,
             "annotations": {"api-approved.kubernetes.io": "unapproved, for a test"}},
@@ -27,7 +27,7 @@ fn define(cluster: &Cluster, group: &str, kind: &str, plural: &str, scope: &str)
 }
 
 /// Creates a controller, and waits until its pod is Ready.
-fn controller(cluster: &Cluster, namespace: &str, name: &str) {
+pub(super) fn controller(cluster: &Cluster, namespace: &str, name: &str) {
     let labels = json!({"app": name});
     cluster.create(
         json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": namespace}}),
@@ -44,7 +44,7 @@ fn controller(cluster: &Cluster, namespace: &str, name: &str) {
 }
 
 /// Allows its ServiceAccount to change all objects of these groups.
-fn allow(cluster: &Cluster, namespace: &str, name: &str, groups: &[&str]) {
+pub(super) fn allow(cluster: &Cluster, namespace: &str, name: &str, groups: &[&str]) {
     let role = format!("{namespace}-{name}");
     cluster.create(
         json!({"apiVersion": RBAC, "kind": "ClusterRole", "metadata": {"name": role}, "rules": [
@@ -111,12 +111,10 @@ fn r28_a_ceph_cluster_with_dependents() {
     cephcluster.ceph.rook.io rook-ceph/main has been Terminating for TIME: 1 cause holds it
     * cephcluster.ceph.rook.io rook-ceph/main waits for rook-ceph-operator to remove its finalizer cephcluster.ceph.rook.io
         rook-ceph-operator: alive, but cannot continue (1 of 1 pods of deployment rook-ceph/rook-ceph-operator are Ready)
-        the finalizer ensures that pools, file systems and object stores are deleted before their CephCluster
         it is in use by cephblockpool.ceph.rook.io rook-ceph/pool
         its status: DeletionIsBlocked is True (ObjectHasDependents): CephCluster rook-ceph/main will not be deleted until all dependents are removed: CephBlockPools: [pool] ^[[2J
         Event from rook-ceph-cluster TIME ago: ReconcileFailed: failed to delete: pools are left
         possible steps:
-          by hand     read the condition DeletionIsBlocked of the CephCluster, and check that no PersistentVolume uses Ceph
           by hand     if you need neither this object nor its data, delete it first: 'kubectl delete cephblockpools.ceph.rook.io/pool -n rook-ceph'
           strip       [loses data] remove this finalizer; volumes that still use Ceph can lose their data (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
@@ -193,9 +191,9 @@ fn r28_paused_objects() {
     bucket.r28.upbound.example.com r28-paused/b has been Terminating for TIME: 1 cause holds it
     * bucket.r28.upbound.example.com r28-paused/b waits for provider to remove its finalizer example.com/cleanup
         provider: alive, but cannot continue (its ServiceAccount can change buckets.r28.upbound.example.com; 1 of 1 pods of deployment r28-paused-ops/provider are Ready)
+        its annotation crossplane.io/paused pauses its controller
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        its annotation crossplane.io/paused pauses its controller
         possible steps:
           by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com/b -n r28-paused crossplane.io/paused-
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
@@ -211,13 +209,11 @@ fn r28_paused_objects() {
     r28machine.infrastructure.cluster.x-k8s.io r28-paused/m has been Terminating for TIME: 1 cause holds it
     * r28machine.infrastructure.cluster.x-k8s.io r28-paused/m waits for provider to remove its finalizer r28machine.infrastructure.cluster.x-k8s.io
         provider: alive, but cannot continue (its ServiceAccount can change r28machines.infrastructure.cluster.x-k8s.io; 1 of 1 pods of deployment r28-paused-ops/provider are Ready)
-        the finalizer ensures that the machine, network or control plane of the object is deleted first
+        spec.paused of cluster.cluster.x-k8s.io r28-paused/c pauses its controllers; if another management cluster has taken it over, do not resume it: its machines would be deleted
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        spec.paused of cluster.cluster.x-k8s.io r28-paused/c pauses its controllers; if another management cluster has taken it over, do not resume it: its machines would be deleted
         possible steps:
           by hand     resume the controller: kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
-          by hand     check the credentials of the provider
           strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code) (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)
@@ -302,13 +298,13 @@ fn r28_in_use() {
     gatewayclass.gateway.networking.k8s.io/r28 has been Terminating for TIME: 1 cause holds it
     * gatewayclass.gateway.networking.k8s.io/r28 waits for Gateway controller that spec.controllerName names to remove its finalizer gateway-exists-finalizer.gateway.networking.k8s.io
         Gateway controller that spec.controllerName names: state unknown
-        the finalizer ensures that a GatewayClass exists while Gateways use it
+        it is in use by gateway.gateway.networking.k8s.io r28-used/inner, gateway.gateway.networking.k8s.io r28-used/public
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        it is in use by gateway.gateway.networking.k8s.io r28-used/inner, gateway.gateway.networking.k8s.io r28-used/public
         possible steps:
-          by hand     start the controller; if the finalizer stays: set another GatewayClass with the same spec in the Gateways that you need, and delete the others; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           by hand     if you need neither these 2 objects nor their data, delete them first, starting with: 'kubectl delete gateways.gateway.networking.k8s.io/inner -n r28-used'
+          by hand     start the controller
+          by hand     if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [can leave objects behind] remove this finalizer; the Gateways that still use it can stop working (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip: this can leave objects behind
@@ -337,13 +333,13 @@ fn r28_in_use() {
     --- stderr
     persistentvolumeclaim r28-used/data has been Terminating for TIME: 1 cause holds it
     * persistentvolumeclaim r28-used/data waits for snapshot-controller to remove its finalizer snapshot.storage.kubernetes.io/pvc-as-source-protection
-        snapshot-controller: state unknown (no workload in this cluster is named *snapshot-controller (usually in kube-system): it is uninstalled, or does not run in a pod)
-        the finalizer ensures that a claim exists while a snapshot is created from it
+        snapshot-controller: state unknown (no workload has its usual name: it is uninstalled, or does not run in a pod)
         it is in use by volumesnapshot.snapshot.storage.k8s.io r28-used/broken
         Event from persistentvolume-controller TIME ago: ProvisioningFailed: storageclass.storage.k8s.io "none" not found
         possible steps:
-          by hand     before the controller runs: to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain; start the controller; if the finalizer stays: check why a VolumeSnapshot of this claim is not readyToUse; if the controller no longer exists: save the data that you still need, then remove the finalizer
           by hand     if you need neither this object nor its data, delete it first: 'kubectl delete volumesnapshots.snapshot.storage.k8s.io/broken -n r28-used'
+          by hand     start the controller, but first: to keep the data, set persistentVolumeReclaimPolicy of its PersistentVolume to Retain
+          by hand     if the controller no longer exists: save the data that you still need, then remove the finalizer
           strip       [loses data] remove this finalizer; the volume can be deleted before its snapshot is complete (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r28-used: this loses data
@@ -434,12 +430,10 @@ fn r28_a_controller_that_may_not_any_more() {
     order.r28-rights.example.com r28-rights/o has been Terminating for TIME: 1 cause holds it
     * order.r28-rights.example.com r28-rights/o waits for the keeper to remove its finalizer r28.example.com/x
         the keeper: alive, but cannot continue (1 of 1 pods of deployment r28-rights-ops/r28-keeper are Ready)
-        the finalizer ensures that it is kept
         its ServiceAccount r28-rights-ops/r28-keeper cannot update or patch orders.r28-rights.example.com in namespace r28-rights
         its status: Synced is False (ReconcileError): secrets "o" is forbidden: unable to create new content in namespace r28-rights because it is being terminated
         possible steps:
-          by hand     allow it to change orders.r28-rights.example.com in namespace r28-rights until the object is deleted: 'kubectl create role kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com -n r28-rights', then 'kubectl create rolebinding kubectl-finalize-r28-keeper-orders --role=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper -n r28-rights'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r28-keeper-orders -n r28-rights'
-          by hand     ask the keeper
+          by hand     grant that: 'kubectl create role kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com -n r28-rights && kubectl create rolebinding kubectl-finalize-r28-keeper-orders --role=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper -n r28-rights'
           strip       [loses data] remove this finalizer; orders are lost (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost
@@ -452,14 +446,13 @@ fn r28_a_controller_that_may_not_any_more() {
     order.r28-rights.example.com r28-rights/o has been Terminating for TIME: 1 cause holds it
     * order.r28-rights.example.com r28-rights/o waits for the keeper to remove its finalizer r28.example.com/x
         the keeper: alive, but cannot continue (1 of 1 pods of deployment r28-rights-ops/r28-keeper are Ready)
-        the finalizer ensures that it is kept
         its ServiceAccount r28-rights-ops/r28-keeper cannot update or patch orders.r28-rights.example.com in namespace r28-rights
         it tries to create an object in a namespace that is being deleted, which the API server refuses
         its status: Synced is False (ReconcileError): secrets "o" is forbidden: unable to create new content in namespace r28-rights because it is being terminated
         possible steps:
-          by hand     allow it to change orders.r28-rights.example.com in all namespaces (no RoleBinding can be created in a namespace that is being deleted) until the object is deleted: 'kubectl create clusterrole kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com', then 'kubectl create clusterrolebinding kubectl-finalize-r28-keeper-orders --clusterrole=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper'; revoke it afterwards: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-r28-keeper-orders'
+          by hand     grant that in all namespaces, because a Terminating one takes no RoleBinding: 'kubectl create clusterrole kubectl-finalize-r28-keeper-orders --verb=get,list,watch,update,patch --resource=orders.r28-rights.example.com && kubectl create clusterrolebinding kubectl-finalize-r28-keeper-orders --clusterrole=kubectl-finalize-r28-keeper-orders --serviceaccount=r28-rights-ops:r28-keeper'
+          by hand     revoke it when the object is deleted: 'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-r28-keeper-orders'
           by hand     do the cleanup of the controller yourself, then remove the finalizer
-          by hand     ask the keeper
           strip       [loses data] remove this finalizer; orders are lost (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: orders are lost

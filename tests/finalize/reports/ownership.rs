@@ -207,13 +207,11 @@ fn r24_a_known_controller_and_another_of_its_name() {
     configmap r24-known/a has been Terminating for TIME: 1 cause holds it
     * configmap r24-known/a waits for the keeper to remove its finalizer r24.example.com/x
         the keeper: dead (deployment r24-home/r24-keeper is scaled to 0)
-        the finalizer ensures that it is kept
-        hint: deployment a-r24-decoy/r24-keeper (1 of 1 pods Ready) has the name of the controller, but is in another namespace, and its ServiceAccount cannot change configmaps
         its ServiceAccount r24-home/r24-keeper cannot update or patch configmaps in namespace r24-known
+        hint: deployment a-r24-decoy/r24-keeper (1 of 1 pods Ready) has the name of the controller, but is in another namespace, and its ServiceAccount cannot change configmaps
         possible steps:
+          by hand     grant that: 'kubectl create role kubectl-finalize-r24-keeper-configmaps --verb=get,list,watch,update,patch --resource=configmaps -n r24-known && kubectl create rolebinding kubectl-finalize-r24-keeper-configmaps --role=kubectl-finalize-r24-keeper-configmaps --serviceaccount=r24-home:r24-keeper -n r24-known'
           by hand     scale deployment r24-home/r24-keeper to 1, if it is the controller: only your --knowledge file names it: 'kubectl scale deployment/r24-keeper -n r24-home --replicas=1'
-          by hand     allow it to change configmaps in namespace r24-known until the object is deleted: 'kubectl create role kubectl-finalize-r24-keeper-configmaps --verb=get,list,watch,update,patch --resource=configmaps -n r24-known', then 'kubectl create rolebinding kubectl-finalize-r24-keeper-configmaps --role=kubectl-finalize-r24-keeper-configmaps --serviceaccount=r24-home:r24-keeper -n r24-known'; revoke it afterwards: 'kubectl delete rolebinding,role kubectl-finalize-r24-keeper-configmaps -n r24-known'
-          by hand     start the controller; if the finalizer stays: do it rightly; if the controller no longer exists: save the data that you still need, then remove the finalizer
           strip       [loses data] remove this finalizer; it is lost (--force-up-to=strip)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --namespace=r24-known --knowledge=TMP/own.yaml: this loses data
@@ -225,11 +223,10 @@ fn r24_a_known_controller_and_another_of_its_name() {
     assert_steps!(ran.expect(4), @"
     configmap r24-known/a has been Terminating for TIME: 1 cause holds it
     * configmap r24-known/a waits for the keeper to remove its finalizer r24.example.com/x
-        the keeper: may be alive (no workload in this cluster is named r24-keeper (usually in r24-home): it is uninstalled, or does not run in a pod)
-        the finalizer ensures that it is kept
-        hint: deployment a-r24-decoy/r24-keeper (1 of 1 pods Ready) has the name of the controller, but is in another namespace, and its ServiceAccount cannot change configmaps
+        the keeper: may be alive (deployment a-r24-decoy/r24-keeper (1 of 1 pods Ready) has its name, which any user can choose)
+        its ServiceAccount a-r24-decoy/r24-keeper cannot update or patch configmaps in namespace r24-known
         possible steps:
-          by hand     start the controller; if the finalizer stays: do it rightly; if the controller no longer exists: save the data that you still need, then remove the finalizer
+          by hand     if deployment a-r24-decoy/r24-keeper is the controller, grant that
           strip       [loses data] remove this finalizer; it is lost (--force-up-to=strip --even-if-alive)
     --- stderr
     error: configmap r24-known/a is still held; nothing was changed

@@ -260,12 +260,10 @@ fn r51_knowledge_does_not_start_anything() {
     namespace/r51-known has been Terminating for TIME: 1 cause holds it
     * configmap r51-known/a waits for shop-operator to remove its finalizer r51.example.com/cleanup
         shop-operator: dead (deployment r51-victim/r51-keeper is scaled to 0)
-        the finalizer ensures that the payment is cancelled
         its ServiceAccount r51-victim/default cannot update or patch configmaps in namespace r51-known
         possible steps:
+          by hand     give the pods of the controller a ServiceAccount of their own with this permission
           by hand     scale deployment r51-victim/r51-keeper to 1, if it is the controller: only your --knowledge file names it: 'kubectl scale deployment/r51-keeper -n r51-victim --replicas=1'
-          by hand     ServiceAccount r51-victim/default needs permission to update or patch configmaps in namespace r51-known: give the pods of the controller a ServiceAccount of their own with this permission
-          by hand     start the controller; if the finalizer stays: bring shop-operator back; if the controller no longer exists: delete by hand what you no longer need, then remove the finalizer
           strip       [leaves resources outside of the cluster] remove this finalizer; the payment stays open (--force-up-to=strip)
     --- stderr
     error: namespace/r51-known is still held; nothing was changed

@@ -34,3 +34,12 @@ impl Ran {
         next
     }
 }
+
+/// Asserts that a terminal with 80 columns shows this in 24 lines. Returns it as one line.
+#[track_caller]
+pub fn assert_one_screen(screen: &str) -> String {
+    let rows = screen.lines().map(|line| line.chars().count().div_ceil(80).max(1));
+    assert!(rows.sum::<usize>() <= 24, "{screen}");
+    eprintln!("{screen}");
+    Vec::from_iter(screen.split_whitespace()).join(" ")
+}

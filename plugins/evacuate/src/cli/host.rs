@@ -126,6 +126,7 @@ impl Cli {
                 .clone()
                 .unwrap_or_else(|| format!("kubectl evacuate --{name}")),
             is_powered_off: self.powered_off == Some(true),
+            requires_room: self.switches.require_room,
             if_needed: host.if_needed,
             before_reboot: host.before_reboot.clone(),
             gate: host.gate.clone(),

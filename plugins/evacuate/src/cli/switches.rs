@@ -18,6 +18,12 @@ pub struct Switches {
     #[arg(long, alias = "delete-local-data")]
     pub delete_emptydir_data: bool,
 
+    /// Refuse before the cordon if the last Ready replica of a workload fits on no other node
+    ///
+    /// Without this flag that is a warning, because an autoscaler may add a node
+    #[arg(long)]
+    pub require_room: bool,
+
     /// Accepted for compatibility with kubectl drain: pods of DaemonSets always stay
     #[arg(long, default_value = "true")]
     pub ignore_daemonsets: bool,
@@ -47,7 +53,7 @@ pub struct Switches {
     /// Restore nodes instead: undo everything that an evacuation did to them
     #[arg(long, conflicts_with_all = ["reason", "exclude_lb", "on_blocked", "order", "wait_replacements", "uncordon_on_abort",
         "powered_off", "delete", "surge", "force", "delete_emptydir_data", "disable_eviction", "grace_period", "pod_selector",
-        "skip_wait_for_delete_timeout", "wait_jobs"])]
+        "skip_wait_for_delete_timeout", "wait_jobs", "require_room"])]
     pub uncordon: bool,
 
     /// With --uncordon: restore every node that an evacuation has changed

@@ -64,10 +64,10 @@ impl State {
             // Between two batches of our own evictions this is normal. Report it only if it lasts.
             (Some(Class::Shut { .. }), _) if recovering && lately(since) => return,
             (Some(class), _) => {
-                let mut text = sentence(budget, class) + &ledger.shut.obstacle;
-                if ledger.shut.lacks_room {
-                    text += &format!("; a replacement is Pending without a node: {}", pdb::WITHOUT_ROOM);
-                }
+                let text: String = match ledger.shut.lacks_room && self.without_room.contains(uid) {
+                    true => format!("it {}; a replacement has no node", budget.needs_has()),
+                    false => sentence(budget, class) + &ledger.shut.obstacle,
+                };
                 self.say_blocked(key, Some(uid), &text);
                 self.remind(key, Some(uid), text);
                 return;

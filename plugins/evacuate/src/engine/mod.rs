@@ -134,6 +134,8 @@ pub struct State {
     unwatched: BTreeSet<&'static str>,
     /// Budgets and pods that preflight has already warned about.
     warned: BTreeSet<Uid>,
+    /// See [`Plan::without_room`].
+    without_room: BTreeSet<Uid>,
     /// Failed optional writes that the user was told about.
     unpublished: BTreeSet<String>,
     /// Set once the run ends: it then sends no new requests but those that undo its cordons.
@@ -175,6 +177,7 @@ impl State {
             order: plan.order,
             before: plan.before,
             warned: plan.warned,
+            without_room: plan.without_room,
             jitter: Jitter::new(settings.seed),
             settings,
             deadline,

@@ -37,6 +37,8 @@ pub struct Volume {
     pub labels: BTreeMap<String, String>,
     /// Whether it is a local or hostPath volume, whose data stays on the node.
     pub local: bool,
+    /// Whether several nodes can use it at the same time.
+    pub is_shared: bool,
     /// Its CSI driver.
     pub driver: Option<String>,
 }

@@ -113,6 +113,7 @@ impl From<PersistentVolume> for Volume {
             labels: volume.metadata.labels.unwrap_or_default(),
             driver: spec.csi.map(|csi| csi.driver),
             local: spec.local.is_some() || spec.host_path.is_some(),
+            is_shared: spec.access_modes.iter().flatten().any(|mode| mode.ends_with("Many")),
             node_affinity: spec.node_affinity.and_then(|a| a.required),
         }
     }

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     drive::lease::Lease,
-    roll::Roll,
+    roll::{Manner, Roll},
     rules::options::{Options, PoweredOff},
 };
 
@@ -158,7 +158,13 @@ impl Permitted<'_> {
             self.options.operation.name(),
             roll.options.names.join(", ")
         );
-        let ended: Result<()> = roll.run_part(self.permit, &self.ui, &unfinished, step).await;
+        let manner = Manner {
+            is_part: true,
+            requires_room: self.options.requires_room,
+        };
+        let ended: Result<()> = roll
+            .until_failure(self.permit, &self.ui, manner, &unfinished, step)
+            .await;
         ended.map_err(|error| self.with_way_back(error, &roll.options.names))
     }
 

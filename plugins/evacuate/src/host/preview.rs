@@ -76,6 +76,7 @@ impl Work<'_> {
                 continue;
             }
             let mut plan = Plan::make(self.connection, options, None, self.run.identity(), self.time, &self.ui).await?;
+            plan.judge_outages(self.options.requires_room);
             warnings.extend([plan.waive(&HANDLED), plan.dangers(&self.ui)].concat());
             plan.check(&self.ui)?;
             pods += plan.pods().len();

@@ -46,12 +46,17 @@ pub(super) async fn check_admission(
 }
 
 impl Plan {
+    /// `--require-room` is not among the [`crate::Options`], because programs construct those.
+    pub(crate) fn judge_outages(&mut self, requires_room: bool) {
+        self.preview.judge_outages(&self.facts, requires_room);
+    }
+
     /// Drops findings whose cause the caller handles itself, and returns the warnings that are left.
     pub(crate) fn waive(&mut self, ids: &[&str]) -> Vec<String> {
         self.preview.findings.retain(|finding| !ids.contains(&finding.id));
         let warnings = self
-            .findings()
-            .iter()
+            .preview
+            .shown()
             .filter(|finding| finding.severity == Severity::Warning);
         warnings.map(render::sentence).collect()
     }

@@ -9,6 +9,7 @@ pub mod duration;
 pub mod fence;
 pub mod opt_outs;
 pub mod other_managers;
+pub mod outages;
 pub mod owners;
 pub mod pinned;
 pub mod plan;

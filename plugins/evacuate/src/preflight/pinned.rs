@@ -5,7 +5,7 @@ use upkeep::report::Seen;
 
 use crate::facts::{Pod, Volumes};
 
-const HOSTNAME: &str = "kubernetes.io/hostname";
+pub const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// What pins the pod to its node: its node selector, its affinity, or a volume with a node affinity by host name.
 pub fn pinned(pod: &Pod, volumes: &Seen<Volumes>) -> Option<String> {
@@ -25,7 +25,7 @@ pub fn pinned(pod: &Pod, volumes: &Seen<Volumes>) -> Option<String> {
 }
 
 /// Terms are alternatives, so each of them must name hosts.
-fn by_host(selector: &NodeSelector) -> bool {
+pub fn by_host(selector: &NodeSelector) -> bool {
     let terms = &selector.node_selector_terms;
     let names = |term: &NodeSelectorTerm| {
         let mut labels = term.match_expressions.iter().flatten();

@@ -57,6 +57,8 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
     let never = preview.budgets.iter().filter(is_never).map(|b| b.budget.uid.clone());
     let overlaps = |plan: &&PodPlan| plan.when == When::Blocked && plan.budget.is_none();
     let overlapping = preview.going().filter(overlaps).map(|p| p.pod.uid.clone());
+    let is_lost = |plan: &&PodPlan| plan.fit.as_ref().is_some_and(|fit| fit.impossible().is_some());
+    let without_room = preview.going().filter(is_lost).filter_map(|plan| plan.budget.as_ref());
     let namespaces: BTreeSet<String> = preview.going().filter_map(|p| p.pod.namespace.clone()).collect();
     Plan {
         targets: targets.collect(),
@@ -64,6 +66,7 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
         needs_budgets: !preview.budgets.is_empty(),
         workloads: facts.workloads.clone(),
         warned: never.chain(overlapping).collect(),
+        without_room: without_room.map(|budget| budget.uid.clone()).collect(),
         baseline: baseline.collect(),
         before: existing(facts, preview),
         surges: preview.surges.clone(),

@@ -13,7 +13,9 @@ use super::{
     capacity::{self, Fit},
     critical, duration,
     fence::{self, Fence},
-    opt_outs, other_managers, owners, removal,
+    opt_outs, other_managers,
+    outages::Outages,
+    owners, removal,
     surge::{self, Surges},
     webhooks,
 };
@@ -79,6 +81,7 @@ pub struct Preview {
     pub fences: Vec<Fence>,
     /// Pods that leave before or after the others.
     pub order: Order,
+    pub outages: Outages,
     /// The most severe first.
     pub findings: Vec<Finding>,
 }
@@ -129,18 +132,20 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         None => surge::surges(facts, &asked_to_go, options.surge, options.on_blocked),
     };
     findings.extend(surges.findings);
-    let advice = surge::Advice::new(facts, &asked_to_go, settings);
     let surging: BTreeSet<Uid> = surges.pods.keys().cloned().collect();
+    let mut fits = capacity::place(facts, &moved, &surging);
+    let advice = surge::Advice::new(facts, &asked_to_go, settings).without_room(&fits);
     let evicted: Vec<&Pod> = asked_to_go.into_iter().filter(|p| !surging.contains(&p.uid)).collect();
     // Without the pods of other nodes, what a budget allows cannot be calculated: only the server's responses tell.
     let mut consent = match facts.counted_budgets() {
         Some(_) if settings.verb != Verb::Delete => budgets::consent(facts, &evicted, options, &advice),
         _ => budgets::Consent::default(),
     };
-    let mut fits = capacity::place(facts, &moved, &surging);
     consent.check_room(facts, &evicted, &fits, options.on_blocked);
+    let mut outages = Outages::new(facts, &evicted, &fits);
+    outages.repeats.extend(consent.repeats);
     findings.extend(consent.findings);
-    findings.extend(no_room(&moved, &fits));
+    findings.extend(outages.findings(&moved, &fits));
     let backends = backends::backends(facts, settings, &needs, &fits, &surging, &advice);
     findings.extend(backends.findings);
     findings.extend(backends::down(facts, &moved));
@@ -199,6 +204,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         forced: surges.forced,
         fences: fences.planned,
         order: backends.order,
+        outages,
         findings,
     }
 }
@@ -253,24 +259,4 @@ fn claimed(claimed: &Claimed) -> Finding {
         format!("wait for that run to end; if you are sure that it has ended, re-run with --take-over={over}")
     };
     Finding::refusal("claimed", format!("node/{}: {}", claimed.node, claimed.text)).hint(hint)
-}
-
-/// Pods whose replacements certainly fit on no other node, one finding per reason.
-fn no_room(planned: &[&Pod], fits: &BTreeMap<String, Fit>) -> Vec<Finding> {
-    let mut groups = BTreeMap::<String, Vec<ObjRef>>::new();
-    for pod in planned {
-        if let Some(why) = fits.get(&pod.uid).and_then(Fit::impossible) {
-            groups.entry(why).or_default().push(pod.reference());
-        }
-    }
-    let findings = groups.into_iter().map(|(why, subjects)| {
-        let (replacements, stay) = match subjects.len() {
-            1 => ("replacement of this pod", "replacement stays"),
-            _ => ("replacements of these pods", "replacements stay"),
-        };
-        Finding::warning("no-room", format!("no other node can run the {replacements}: {why}"))
-            .about(subjects)
-            .hint(format!("the {stay} Pending until there is room"))
-    });
-    findings.collect()
 }

@@ -14,7 +14,7 @@ pub struct Candidate {
     uid: Uid,
     owner: Option<Uid>,
     going: bool,
-    /// Whether it runs, or nothing says that it will not. The report itself counts those without a node.
+    /// Whether it runs, or nothing says that it will not.
     pub is_sound: bool,
     successor: Successor,
 }
@@ -23,7 +23,7 @@ impl From<core::Pod> for Candidate {
     fn from(object: core::Pod) -> Self {
         let pod = Pod::from(object);
         Self {
-            is_sound: pod.is_living() && (pod.ready || pod.node.is_empty() || pod.obstacle.is_none()),
+            is_sound: pod.is_living() && (pod.ready || pod.obstacle.is_none()),
             uid: pod.uid,
             owner: pod.owner.map(|owner| owner.uid),
             going: pod.deletion.is_some(),
@@ -33,6 +33,12 @@ impl From<core::Pod> for Candidate {
                 ready: pod.ready,
             },
         }
+    }
+}
+
+impl Candidate {
+    pub fn has_node(&self) -> bool {
+        !self.successor.node.is_empty()
     }
 }
 

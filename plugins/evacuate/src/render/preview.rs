@@ -52,7 +52,7 @@ pub fn show(ui: &Ui, preview: &Preview) {
             plural(usize::try_from(budget.allowed).unwrap_or(0), "disruption"),
         ));
     }
-    findings(ui, &preview.findings);
+    findings(ui, preview.shown());
 }
 
 fn leaving(going: usize, stuck: usize) -> String {
@@ -95,7 +95,11 @@ fn row(plan: &PodPlan, order: &Order, styles: &Styles) -> Vec<String> {
         } else {
             String::new()
         },
-        plan.fit.as_ref().filter(|_| goes).map(|f| f.text()).unwrap_or_default(),
+        plan.fit
+            .as_ref()
+            .filter(|_| goes)
+            .map(|f| f.in_short())
+            .unwrap_or_default(),
     ]
 }
 

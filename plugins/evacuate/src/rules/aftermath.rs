@@ -12,6 +12,8 @@ pub type Placed<'a> = (&'a Owner, &'a str);
 pub struct Aftermath {
     pub pods: Vec<Pod>,
     pub workloads: Workloads,
+    /// Why preflight has found no room for the pods of a controller, by its UID.
+    pub obstacles: BTreeMap<Uid, String>,
 }
 
 /// Why a workload lacks a Ready pod, and where to read more.
@@ -56,6 +58,23 @@ fn describe(kind: &str, name: &str, namespace: &str) -> String {
 }
 
 impl Aftermath {
+    /// What preflight has said about a pod that now has no node.
+    fn foreseen(&self, pod: &Pod) -> Option<&String> {
+        let owner: &Owner = pod.owner.as_ref().filter(|_| pod.node.is_empty() && pod.is_living())?;
+        self.obstacles.get(&owner.uid)
+    }
+
+    /// The user has seen what preflight has said. It is repeated only for a workload that is down.
+    fn reason(&self, pod: &Pod, is_down: bool) -> Option<Reason> {
+        let Some(obstacle) = self.foreseen(pod) else {
+            return Reason::of_pod(pod);
+        };
+        is_down.then(|| Reason {
+            text: format!("pod {} gets no node: {obstacle}", pod.name),
+            hint: describe("pod", &pod.name, &pod.namespace),
+        })
+    }
+
     /// A Deployment counts for all its ReplicaSets.
     fn top<'a>(&'a self, owner: &'a Owner) -> &'a Owner {
         self.workloads
@@ -85,14 +104,15 @@ impl Aftermath {
         all
     }
 
-    /// Whether each of these controllers of Kubernetes has created a pod, or has said why not.
+    /// Whether each of these controllers of Kubernetes has created a pod that the scheduler has seen, or has said why not.
     pub fn is_settled(&self, owners: &BTreeSet<Placed<'_>>) -> bool {
         self.pods_of(owners).iter().all(|((owner, _), pods)| {
-            !pods.is_empty()
-                || self
-                    .workloads
-                    .get(owner)
-                    .is_none_or(|workload| workload.failure.is_some())
+            let is_seen = |pod: &&Pod| !pod.node.is_empty() || pod.obstacle.is_some();
+            let workload: Option<&Workload> = self.workloads.get(owner);
+            match pods.as_slice() {
+                [] => workload.is_none_or(|workload| workload.failure.is_some()),
+                pods => pods.iter().any(is_seen),
+            }
         })
     }
 
@@ -103,9 +123,10 @@ impl Aftermath {
             .into_iter()
             .filter_map(|((owner, namespace), pods)| {
                 let title: String = format!("{} {namespace}/{}", self.top(owner).kind, self.top(owner).name);
+                let is_down: bool = !pods.iter().any(|pod| pod.ready);
                 let reason: Option<Reason> = pods
                     .iter()
-                    .find_map(|pod| Reason::of_pod(pod))
+                    .find_map(|pod| self.reason(pod, is_down))
                     .or_else(|| Reason::of_workload(self.workloads.get(owner)?));
                 if pods.is_empty() {
                     let silent = || Reason {
@@ -118,9 +139,9 @@ impl Aftermath {
                             .explaining("workload-down", &format!("{title} has no pod")),
                     );
                 }
-                Some(match pods.iter().any(|pod| pod.ready) {
-                    true => reason?.explaining("replacement-stuck", &format!("{title} lacks a Ready pod")),
-                    false => reason?.explaining("workload-down", &format!("{title} has no Ready pod")),
+                Some(match is_down {
+                    false => reason?.explaining("replacement-stuck", &format!("{title} lacks a Ready pod")),
+                    true => reason?.explaining("workload-down", &format!("{title} has no Ready pod")),
                 })
             });
         each.collect()
@@ -135,7 +156,7 @@ impl Aftermath {
             .pods
             .iter()
             .filter(|pod| budget.matches(pod))
-            .find_map(Reason::of_pod)
+            .find_map(|pod| self.reason(pod, false))
             .or_else(|| creators.find_map(Reason::of_workload))?;
         Some(reason.explaining(
             "replacement-stuck",

@@ -58,6 +58,7 @@ pub struct HostOptions {
     /// Published on the nodes. It shows a second run which cordons are its own.
     pub reason: String,
     pub is_powered_off: bool,
+    pub requires_room: bool,
     pub if_needed: bool,
     pub before_reboot: Option<String>,
     pub gate: Option<String>,

@@ -57,6 +57,9 @@ pub struct Cause {
     pub summary: String,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<String>,
+    /// Only `-o wide` and documents show these.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub details: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<Actor>,
     /// Objects that wait for it directly.
@@ -74,6 +77,7 @@ impl Cause {
             key,
             summary: summary.into(),
             evidence: Vec::new(),
+            details: Vec::new(),
             actor: None,
             holds,
             behind: Vec::new(),
@@ -83,6 +87,11 @@ impl Cause {
 
     pub fn evidence(mut self, lines: impl IntoIterator<Item = String>) -> Self {
         self.evidence.extend(lines);
+        self
+    }
+
+    pub fn details(mut self, lines: impl IntoIterator<Item = String>) -> Self {
+        self.details.extend(lines);
         self
     }
 

@@ -33,6 +33,8 @@ pub struct Draft {
     /// Objects with more finalizers than are judged at a time, and how many more.
     pub skipped: BTreeMap<ObjRef, usize>,
     pub links: Vec<Link>,
+    /// Whether it only explains an object that a list of dependents names: it tries no removal, and follows no such list.
+    pub is_aside: bool,
     /// Objects that others wait for, still to be judged. Owners may form cycles and chains of any length, so no rule
     /// calls itself: it adds to this list, and each object is judged once.
     pending: Vec<(Kind, Object)>,
@@ -52,6 +54,14 @@ pub struct Link {
 }
 
 impl Draft {
+    /// See [`Draft::is_aside`].
+    pub fn aside() -> Self {
+        Self {
+            is_aside: true,
+            ..Self::default()
+        }
+    }
+
     /// Adds a cause. The same cause found again holds more objects.
     pub fn add(&mut self, cause: Cause) -> CauseKey {
         let key = cause.key.clone();

@@ -19,6 +19,28 @@ impl Entry {
         format!("{cleanup}remove the finalizer")
     }
 
+    /// What to do if the controller runs, but does not remove the finalizer.
+    pub fn while_running(&self) -> &str {
+        self.right
+            .as_deref()
+            .unwrap_or("check its log, and the events of the object")
+    }
+
+    /// What to do now if no running controller was found, the step that removes the cause first.
+    pub fn while_down(&self) -> Vec<String> {
+        let gone = format!("if the controller no longer exists: {}", self.without_controller());
+        let gone: Option<String> = (self.risk > Risk::Bookkeeping).then_some(gone);
+        let start: String = match (self.part_of, &self.first) {
+            _ if self.legacy.is_some() => return self.steps(),
+            (Some(Part::KubeApiserver | Part::NoProgram | Part::KubeControllerManager), _) => return self.steps(),
+            // No pod shows whether it runs.
+            (Some(Part::Outside), _) => format!("check that the controller runs; if so, {}", self.while_running()),
+            (_, Some(first)) => format!("start the controller, but first: {first}"),
+            (_, None) => "start the controller".to_owned(),
+        };
+        [start].into_iter().chain(gone).collect()
+    }
+
     /// All steps, for a controller that may not run.
     pub fn steps(&self) -> Vec<String> {
         let special = self.right.clone();
@@ -33,9 +55,7 @@ impl Entry {
             Some(Part::Outside) => "check that the controller runs",
             Some(Part::CloudControllerManager) | None => "start the controller",
         };
-        let stays = special
-            .as_deref()
-            .unwrap_or("check its log, and the events of the object");
+        let stays: &str = self.while_running();
         let general = [
             start.to_owned(),
             format!("if the finalizer stays: {stays}"),

@@ -1,6 +1,6 @@
 //! One entry: a finalizer, the controller that removes it, and what is lost without that controller.
 
-use std::fmt;
+use std::{collections::BTreeMap, fmt};
 
 use clap::ValueEnum;
 use k8s_openapi::jiff::civil::Date;
@@ -54,6 +54,12 @@ pub struct Entry {
     /// Objects that have to be deleted first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub used_by: Vec<Use>,
+    /// Where the object lists what its controller deletes first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dependents: Option<Dependents>,
+    /// Its controller removes it with `patch`, so the right to `update` does not help.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub patches: bool,
     /// URL of the file with the code that removes it, or of the documentation. Only entries of users may lack it, as
     /// the next three.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -221,6 +227,16 @@ pub struct Use {
     /// JSON pointer to a field that is true once they do not use it any more.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unless: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Dependents {
+    /// JSON pointers to a reference, or to a list of them.
+    pub at: Vec<String>,
+    /// JSON pointers to fields that choose a cluster, each with its value for this one. A missing field means this one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub here: BTreeMap<String, Option<String>>,
 }
 
 impl Entry {

@@ -1,6 +1,7 @@
 //! One cause, or many that differ only in the object: one of them is shown, and the others are counted.
 
 use upkeep::{
+    output::Format,
     report::ObjRef,
     ui::{Styles, escape, list, plural},
 };
@@ -35,8 +36,9 @@ pub fn groups<'a>(causes: impl Iterator<Item = &'a Cause>) -> Vec<Vec<&'a Cause>
     groups
 }
 
-/// It names up to `shown` objects.
-pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, shown: usize, styles: &Styles) -> Vec<String> {
+/// `-o wide` names all objects, and has the details.
+pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, format: Format, styles: &Styles) -> Vec<String> {
+    let shown: usize = if format == Format::Wide { usize::MAX } else { SHOWN };
     let names = |objects: Vec<&ObjRef>| list(objects.iter().map(|object| escape(&object.to_string())), shown);
     let Some(cause) = group.first() else {
         return Vec::new();
@@ -53,7 +55,14 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, shown: usize, styles: &
     };
     let mut lines = vec![format!("{} {summary}", styles.bad("*"))];
     lines.extend(cause.actor.iter().map(|actor| of_actor(actor, styles)));
-    lines.extend(cause.evidence.iter().map(|line| format!("    {}", escape(line))));
+    let details = cause.details.iter().filter(|_| format == Format::Wide);
+    lines.extend(
+        cause
+            .evidence
+            .iter()
+            .chain(details)
+            .map(|line| format!("    {}", escape(line))),
+    );
     let holds = cause.holds.iter().filter(|held| **held != cause.key.subject);
     let holds: Vec<&ObjRef> = holds.collect();
     if !holds.is_empty() {

@@ -107,7 +107,7 @@ fn verdict(diagnosis: &Diagnosis, target: &Key, acted: bool, styles: &Styles) ->
 }
 
 /// Finalizers get a summary if their full form would repeat a controller, or fill the screen.
-fn roots(diagnosis: &Diagnosis, format: Format, shown: usize, styles: &Styles) -> Vec<String> {
+fn roots(diagnosis: &Diagnosis, format: Format, styles: &Styles) -> Vec<String> {
     let is_finalizer = |cause: &&Cause| cause.key.id == "finalizer" && cause.actor.is_some();
     let blocks = summary::blocks(diagnosis.roots().filter(is_finalizer));
     let is_summary =
@@ -115,7 +115,7 @@ fn roots(diagnosis: &Diagnosis, format: Format, shown: usize, styles: &Styles) -
     let in_full = groups(diagnosis.roots().filter(|cause| !is_summary || !is_finalizer(cause)));
     let mut lines: Vec<String> = in_full
         .iter()
-        .flat_map(|group| of_group(group, diagnosis, shown, styles))
+        .flat_map(|group| of_group(group, diagnosis, format, styles))
         .collect();
     if is_summary {
         lines.extend(blocks.iter().flat_map(|block| summary::of_block(block, styles)));
@@ -133,7 +133,7 @@ fn with_details(first: String, diagnosis: &Diagnosis, acted: bool, format: Forma
         let severity = note.severity.min(Severity::Warning);
         lines.push(styles.labelled(severity, &escape(&note.evidence)));
     }
-    lines.extend(roots(diagnosis, format, shown, styles));
+    lines.extend(roots(diagnosis, format, styles));
     let behind = diagnosis.causes.iter().filter(|cause| !cause.behind.is_empty());
     let behind: Vec<&Cause> = behind.collect();
     let label = styles.dim("after that:");

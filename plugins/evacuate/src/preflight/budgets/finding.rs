@@ -119,17 +119,48 @@ impl BudgetPods<'_> {
         })
     }
 
+    /// Whether its hint says why no other node can run the pods.
+    pub fn names_obstacle(&self, class: &Class) -> bool {
+        matches!(
+            class,
+            Class::Never {
+                cure: Cure::MorePods,
+                ..
+            }
+        ) && matches!(self.options.on_blocked, OnBlocked::Patient | OnBlocked::Fail)
+            && self.advice.obstacle(self.pods).is_some()
+    }
+
+    /// Why more replicas are no way out.
+    fn why_single(&self) -> Option<String> {
+        let on_one_disk = || {
+            let ([pod], ..=1) = (self.pods, self.budget.expected) else {
+                return None;
+            };
+            let volumes = self.facts.volumes.known()?;
+            let mut claims = pod.claims.iter().filter(|claim| !claim.ephemeral);
+            let claim = claims.find(|claim| volumes.get(pod, claim).is_some_and(|volume| !volume.is_shared))?;
+            Some(format!("its volume claim {} can be used on one node only", claim.name))
+        };
+        let obstacle = self.advice.obstacle(self.pods).map(|obstacle| obstacle.text.clone());
+        obstacle
+            .or_else(|| self.advice.why_single(self.pods).cloned())
+            .or_else(on_one_disk)
+    }
+
     fn never_hint(&self, cure: &Cure) -> String {
         let on_blocked = self.options.on_blocked;
         let gives_up = matches!(on_blocked, OnBlocked::Patient | OnBlocked::Fail);
         // If only a certain change helps, a surge does not.
         let surge = self.advice.flag(self.pods).filter(|_| !matches!(cure, Cure::Words(_)));
-        if let (Cure::MorePods, true, Some(why)) = (cure, gives_up, self.advice.why_single(self.pods)) {
+        let single: Option<String> = self.why_single();
+        if let (Cure::MorePods, true, Some(why)) = (cure, gives_up, &single) {
             return format!(
                 "no replacement can start first: {why}; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage"
             );
         }
         let cure = match cure {
+            Cure::MorePods if single.is_some() => "change the budget",
             Cure::MorePods if gives_up => "run more replicas, change the budget",
             Cure::MorePods => "run more replicas or change the budget",
             Cure::Threshold => "change the budget",

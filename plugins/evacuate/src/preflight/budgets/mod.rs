@@ -59,6 +59,8 @@ pub struct Consent {
     /// When each pod can be evicted, and the budget that must allow it.
     pub pods: BTreeMap<Uid, (When, Option<ObjRef>)>,
     pub findings: Vec<Finding>,
+    /// As `Outages::repeats`.
+    pub repeats: Vec<(&'static str, Uid)>,
 }
 
 /// Plans over all nodes of the run together.
@@ -98,6 +100,11 @@ pub fn consent(facts: &Facts, planned: &[&Pod], options: &Options, advice: &Advi
             advice,
         };
         consent.findings.extend(case.finding(&class));
+        if case.names_obstacle(&class) {
+            consent
+                .repeats
+                .extend(pods.iter().map(|pod| ("no-room", pod.uid.clone())));
+        }
         consent.budgets.push(BudgetPlan {
             budget: budget.clone(),
             class,

@@ -10,7 +10,7 @@ use upkeep::{
 use super::{BudgetPlan, Consent, When, finding::deleted_after, severity};
 use crate::{
     facts::{Facts, Pod, Uid},
-    preflight::capacity::Fit,
+    preflight::capacity::{Fit, Obstacle},
     rules::{
         options::OnBlocked,
         pdb::{self, Class},
@@ -27,7 +27,8 @@ impl Consent {
                 self.pods.get(&pod.uid).is_some_and(|(_, by)| *by == reference)
                     && (pod.owner.is_none() || matches!(fits.get(&pod.uid), Some(Fit::Impossible { .. })))
             };
-            let held: Vec<&Pod> = planned.iter().copied().filter(is_lost).skip(allowed).collect();
+            let lost: Vec<&Pod> = planned.iter().copied().filter(is_lost).collect();
+            let held: &[&Pod] = lost.get(allowed..).unwrap_or_default();
             let subjects: Vec<ObjRef> = held.iter().map(|pod| pod.reference()).collect();
             let Some(first) = subjects.first() else { continue };
             self.pods.extend(
@@ -36,28 +37,32 @@ impl Consent {
             );
             self.findings
                 .retain(|finding| finding.id != "budget-waves" || !finding.subjects.contains(first));
-            let is_bare = held.iter().all(|pod| pod.owner.is_none());
+            let obstacle: Option<&Obstacle> = held.iter().find_map(|pod| fits.get(&pod.uid)?.impossible());
             let evidence = format!(
-                "budget {}/{} ({}) allows {}, then waits for a replacement that {}; it blocks {}",
+                "budget {}/{} ({}) {}waits for a replacement that {}",
                 budget.namespace,
                 budget.name,
                 budget.stated(),
-                plural(allowed, "eviction"),
-                if is_bare {
-                    "no controller creates"
-                } else {
-                    "no other node can run"
+                match allowed {
+                    0 => String::new(),
+                    _ => format!("allows {}, then ", plural(allowed, "eviction")),
                 },
-                plural(held.len(), "pod"),
+                match obstacle {
+                    Some(obstacle) => format!("no other node can run: {}", obstacle.text),
+                    None => "no controller creates".to_owned(),
+                },
             );
-            let hint = match on_blocked {
-                OnBlocked::DeleteAfter(patience) => deleted_after(patience),
-                _ if is_bare => {
-                    "re-create the pods, change the budget, or re-run with --on-blocked=delete-after=DURATION"
-                        .to_owned()
+            let hint = match (on_blocked, obstacle) {
+                (OnBlocked::DeleteAfter(patience), _) => deleted_after(patience),
+                (_, Some(Obstacle { step, .. })) => {
+                    format!("{step}; or re-run with --on-blocked=delete-after=1s to bypass the budget")
                 }
-                _ => pdb::WITHOUT_ROOM.to_owned(),
+                (_, None) => "re-create the pods, change the budget, or re-run with --on-blocked=delete-after=DURATION"
+                    .to_owned(),
             };
+            for id in ["no-room", "budget-shut"] {
+                self.repeats.extend(lost.iter().map(|pod| (id, pod.uid.clone())));
+            }
             let finding = Finding::new("budget-no-room", severity(on_blocked, false), evidence);
             self.findings.push(finding.about(subjects).hint(hint));
         }

@@ -1,6 +1,7 @@
 //! Taints, node selectors and required node affinity (`TaintToleration`, `NodeAffinity`).
 
 use k8s_openapi::api::core::v1 as api;
+use upkeep::ui::list;
 
 use super::words::FilterResult;
 use crate::facts::{Node, Pod, tolerates};
@@ -17,21 +18,41 @@ const PASSING: [&str; 4] = [
 /// A requirement has an operator of a later Kubernetes release.
 const OPERATOR: &str = "a toleration or node affinity has an operator that this version does not know";
 
-/// Whether the pod tolerates the node's taints. `PreferNoSchedule` excludes no pod.
+/// Whether the pod tolerates the node's taints.
 pub fn taints(pod: &Pod, node: &Node) -> FilterResult {
-    let is_hard = |taint: &&api::Taint| matches!(taint.effect.as_str(), "NoSchedule" | "NoExecute");
-    let results = node.taints.iter().filter(is_hard).map(|taint| {
-        let value = taint.value.as_deref().unwrap_or("");
-        let tolerated = |t: &api::Toleration| tolerates(t, &taint.key, &taint.effect, value);
-        let passing = PASSING.iter().any(|prefix| taint.key.starts_with(prefix));
-        match decided(pod.tolerations.iter().map(tolerated), true) {
-            Some(true) => FilterResult::Pass,
-            None => FilterResult::Unsure(OPERATOR),
-            Some(false) if passing || taint.key.ends_with("/agent-not-ready") => FilterResult::Later("taint"),
-            Some(false) => FilterResult::No("taint"),
-        }
-    });
+    let results = node.taints.iter().map(|one| taint(pod, one));
     results.fold(FilterResult::Pass, FilterResult::and)
+}
+
+/// `PreferNoSchedule` excludes no pod.
+pub fn taint(pod: &Pod, taint: &api::Taint) -> FilterResult {
+    if !matches!(taint.effect.as_str(), "NoSchedule" | "NoExecute") {
+        return FilterResult::Pass;
+    }
+    let value = taint.value.as_deref().unwrap_or("");
+    let tolerated = |t: &api::Toleration| tolerates(t, &taint.key, &taint.effect, value);
+    let passing = PASSING.iter().any(|prefix| taint.key.starts_with(prefix));
+    match decided(pod.tolerations.iter().map(tolerated), true) {
+        Some(true) => FilterResult::Pass,
+        None => FilterResult::Unsure(OPERATOR),
+        Some(false) if passing || taint.key.ends_with("/agent-not-ready") => FilterResult::Later("taint"),
+        Some(false) => FilterResult::No("taint"),
+    }
+}
+
+/// `disk=ssd and zone In a, b, or gpu Exists`.
+pub fn in_words(selector: &api::NodeSelector) -> String {
+    let requirement =
+        |one: &api::NodeSelectorRequirement| match (one.operator.as_str(), one.values.as_deref().unwrap_or_default()) {
+            ("In", [value]) => format!("{}={value}", one.key),
+            (operator, []) => format!("{} {operator}", one.key),
+            (operator, values) => format!("{} {operator} {}", one.key, list(values, 3)),
+        };
+    let terms = selector.node_selector_terms.iter().take(3).map(|term| {
+        let all = term.match_expressions.iter().chain(&term.match_fields).flatten();
+        Vec::from_iter(all.take(3).map(requirement)).join(" and ")
+    });
+    Vec::from_iter(terms).join(", or ")
 }
 
 /// Whether the pod's node selector and required node affinity match the node.

@@ -61,24 +61,37 @@ impl<'a> Room<'a> {
     }
 
     pub fn fits(&self, pod: &Pod, scene: &Scene) -> bool {
-        self.lacking(pod, scene, |name| self.free.get(name)).next().is_none() && !self.ports_taken(pod, |_| true)
+        self.lacking(pod, scene, |name| self.free.get(name)).next().is_none() && !self.ports_taken(pod)
     }
 
     /// What the node lacks now.
     pub fn short_now(&self, pod: &Pod, scene: &Scene) -> Vec<String> {
-        let taken = self.ports_taken(pod, |_| true);
+        let taken = self.ports_taken(pod);
         named(taken, self.lacking(pod, scene, |name| self.free.get(name)))
     }
 
     /// What the node lacks even without Terminating pods and without the pods that this one could preempt. Valid only
     /// before any planned pod was placed.
     pub fn short_ever(&self, pod: &Pod, scene: &Scene) -> Vec<String> {
-        let left = |name: &str| {
-            let taken: Milli = self.lasting.range(pod.priority..).map(|(_, used)| used.get(name)).sum();
-            self.node.allocatable.get(name) - taken
-        };
-        let taken = self.ports_taken(pod, |holder| holder.is_some_and(|priority| priority >= pod.priority));
-        named(taken, self.lacking(pod, scene, left))
+        named(self.taken_port(pod).is_some(), self.missing(pod, scene))
+    }
+
+    /// The resources of [`Room::short_ever`].
+    pub fn missing<'p>(&self, pod: &'p Pod, scene: &Scene) -> impl Iterator<Item = &'p str> {
+        self.lacking(pod, scene, move |name| self.left_for(pod, name))
+    }
+
+    /// What the pod could get, also by preemption.
+    pub fn left_for(&self, pod: &Pod, resource: &str) -> Milli {
+        let taken = self.lasting.range(pod.priority..).map(|(_, used)| used.get(resource));
+        self.node.allocatable.get(resource) - taken.sum::<Milli>()
+    }
+
+    /// A host port of the pod whose holder it cannot preempt.
+    pub fn taken_port(&self, pod: &Pod) -> Option<i32> {
+        let lasting = || self.ports.iter().filter(|(_, holder)| *holder >= Some(pod.priority));
+        let mut wanted = pod.scheduling.host_ports.iter();
+        Some(wanted.find(|mine| lasting().any(|(port, _)| clash(port, mine)))?.2)
     }
 
     /// Names of resources of which less is left than the pod requests. A resource that it does not request is never
@@ -90,11 +103,11 @@ impl<'a> Room<'a> {
         })
     }
 
-    fn ports_taken(&self, pod: &Pod, counts: impl Fn(Option<i32>) -> bool) -> bool {
+    fn ports_taken(&self, pod: &Pod) -> bool {
         let wanted = &pod.scheduling.host_ports;
         self.ports
             .iter()
-            .any(|(port, holder)| wanted.iter().any(|mine| clash(port, mine)) && counts(*holder))
+            .any(|(port, _)| wanted.iter().any(|mine| clash(port, mine)))
     }
 }
 

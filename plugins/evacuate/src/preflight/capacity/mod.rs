@@ -12,12 +12,14 @@
 //! Preemption, scoring and nodes that an autoscaler would add are not simulated.
 //!
 //! `scene` is the state that the scheduler would find. `kinds` groups identical pods. `affinity`, `volumes`, `spread` and
-//! `neighbours` check a node regardless of the other planned pods, and `fit` checks its free resources.
+//! `neighbours` check a node regardless of the other planned pods, and `fit` checks its free resources. `obstacle`
+//! explains a failure.
 
 mod affinity;
 mod fit;
 mod kinds;
 mod neighbours;
+mod obstacle;
 mod scene;
 mod spread;
 #[cfg(test)]
@@ -25,7 +27,10 @@ mod tests;
 mod volumes;
 mod words;
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::{
+    cell::OnceCell,
+    collections::{BTreeMap, BTreeSet, HashMap},
+};
 
 use upkeep::report::Seen;
 
@@ -33,6 +38,7 @@ use self::{
     fit::Room,
     kinds::Kind,
     neighbours::{ANTI_AFFINITY, AntiAffinities, PodAffinity},
+    obstacle::Filters,
     scene::Scene,
     spread::{SPREAD, Spread},
     volumes::Bound,
@@ -41,7 +47,7 @@ use self::{
 use super::owners;
 use crate::facts::{Facts, Pod, Resources, Uid};
 
-pub use self::{affinity::selects, words::Fit};
+pub use self::{affinity::selects, obstacle::Obstacle, words::Fit};
 
 /// Finds a node for the replacement of each planned pod. Pods in a surge stay until their replacements are Ready.
 pub fn place(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> BTreeMap<Uid, Fit> {
@@ -70,10 +76,11 @@ pub fn place(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> BTreeM
         .iter()
         .map(|kind| Chances::of(kind.pod, &scene, &anti_affinities, &rooms));
     let mut chances: Vec<Chances> = chances.collect();
+    let others: OnceCell<Vec<Room>> = OnceCell::new();
     let rivals = neighbours::rivals(&kinds, &scene);
     let mixed = owners_of_mixed(facts);
     for (kind, pod) in largest_first(&kinds, &scene) {
-        let (fit, place) = chances[kind].next(&scene, &rooms);
+        let (fit, place) = chances[kind].next(&scene, &rooms, &others);
         if let Some(index) = place {
             let node = rooms[index].node;
             rooms[index].take(pod);
@@ -186,6 +193,9 @@ struct Chances<'a> {
     alone: usize,
     /// The reasons, if no node can ever take it.
     proof: Option<String>,
+    /// Worked out when the first pod finds no node.
+    obstacle: OnceCell<Obstacle>,
+    neighbours: PodAffinity<'a>,
     /// Rooms before this one are full for this kind. Room only shrinks, except with spread constraints.
     cursor: usize,
     /// The reasons, once no node is left.
@@ -213,6 +223,8 @@ impl<'a> Chances<'a> {
         let mut chances = Self {
             pod,
             proof: proof(pod, scene, rooms, &words),
+            obstacle: OnceCell::new(),
+            neighbours: affinity,
             words,
             alone: 0,
             cursor: 0,
@@ -242,9 +254,10 @@ impl<'a> Chances<'a> {
     }
 
     /// The answer for the next pod of this kind, and the index of the room that takes it.
-    fn next(&mut self, scene: &Scene, rooms: &[Room]) -> (Fit, Option<usize>) {
+    fn next(&mut self, scene: &Scene<'a>, rooms: &[Room], others: &OnceCell<Vec<Room<'a>>>) -> (Fit, Option<usize>) {
         if let Some(reasons) = self.proof.clone() {
-            return (Fit::Impossible { reasons }, None);
+            let obstacle: Obstacle = self.obstacle(scene, others);
+            return (Fit::Impossible { reasons, obstacle }, None);
         }
         let from = if self.spread.is_empty() { self.cursor } else { 0 };
         let certain = self.free(from, scene, rooms).next();
@@ -280,7 +293,19 @@ impl<'a> Chances<'a> {
             counted(reasons)
         });
         let reasons = reasons.clone();
-        (Fit::Tight { reasons }, None)
+        let obstacle: Obstacle = self.obstacle(scene, others);
+        (Fit::Tight { reasons, obstacle }, None)
+    }
+
+    fn obstacle(&self, scene: &Scene<'a>, others: &OnceCell<Vec<Room<'a>>>) -> Obstacle {
+        let filters = Filters {
+            pod: self.pod,
+            scene,
+            rooms: others.get_or_init(|| obstacle::other_rooms(scene)),
+            spread: &self.spread,
+            neighbours: &self.neighbours,
+        };
+        self.obstacle.get_or_init(|| filters.obstacle()).clone()
     }
 }
 

@@ -9,7 +9,10 @@ use kube::core::{Expression, Selector, SelectorExt};
 use upkeep::report::Seen;
 
 use super::{kinds::Kind, scene::Scene, words::FilterResult};
-use crate::facts::{Node, Pod};
+use crate::{
+    facts::{Node, Pod},
+    preflight::pinned::HOSTNAME,
+};
 
 /// Why a node rejects a pod.
 const AFFINITY: &str = "pod affinity";
@@ -19,7 +22,10 @@ pub const ANTI_AFFINITY: &str = "pod anti-affinity";
 const UNREADABLE: &str = "a term of pod affinity or anti-affinity cannot be read";
 
 /// A parsed term. Without a selector it matches nothing.
+#[derive(Clone)]
 struct Term<'a> {
+    /// The pod that has this term.
+    holder: &'a Pod,
     key: &'a str,
     /// `None`: all namespaces.
     namespaces: Option<BTreeSet<&'a str>>,
@@ -67,6 +73,7 @@ impl<'a> Term<'a> {
             }
         });
         Self {
+            holder: own,
             key: &term.topology_key,
             namespaces,
             selector,
@@ -76,6 +83,16 @@ impl<'a> Term<'a> {
 
     fn matches(&self, pod: &Pod) -> bool {
         self.is_in(&pod.namespace) && self.selector.as_ref().is_some_and(|s| s.matches(&pod.labels))
+    }
+
+    /// `app=web`, and the topology unless it is the node.
+    fn in_words(&self) -> String {
+        let pods: String = self.selector.as_ref().map(Selector::to_string).unwrap_or_default();
+        let pods: &str = if pods.is_empty() { "any pod" } else { &pods };
+        match self.key {
+            HOSTNAME => pods.to_owned(),
+            key => format!("{pods}, by {key}"),
+        }
     }
 
     fn is_in(&self, namespace: &str) -> bool {
@@ -145,8 +162,11 @@ impl<'a> AntiAffinities<'a> {
 
 /// Where the pods that stay exclude or require a new pod.
 pub struct PodAffinity<'a> {
-    against: Vec<(&'a str, Places<'a>, Option<&'static str>)>,
-    priority: i32,
+    pod: &'a Pod,
+    /// The terms of other pods first.
+    against: Vec<(Term<'a>, Places<'a>)>,
+    /// The first term of its own affinity, in words.
+    wanted: Option<String>,
     /// Topology keys of the pod's own affinity, each with the values where matching pods run and stay.
     beside: Vec<(&'a str, BTreeSet<&'a str>)>,
     /// The result where no such pods run.
@@ -156,7 +176,7 @@ pub struct PodAffinity<'a> {
 impl<'a> PodAffinity<'a> {
     pub fn of(pod: &'a Pod, scene: &Scene<'a>, anti_affinities: &AntiAffinities<'a>) -> Self {
         let kept_out = anti_affinities.0.iter().filter(|(term, _)| term.matches(pod));
-        let kept_out = kept_out.map(|(term, places)| (term.key, places.clone(), term.doubt));
+        let kept_out = kept_out.cloned();
         let own = pod.scheduling.pod_anti_affinity().iter().map(|raw| {
             let term = Term::read(raw, pod, scene);
             let mut places = Places::new();
@@ -165,35 +185,63 @@ impl<'a> PodAffinity<'a> {
                     note(&mut places, value, other);
                 }
             }
-            (term.key, places, term.doubt)
+            (term, places)
         });
         let (beside, apart) = beside(pod, scene);
+        let first = pod.scheduling.pod_affinity().first();
         Self {
+            pod,
             against: kept_out.chain(own).collect(),
-            priority: pod.priority,
+            wanted: first.map(|raw| Term::read(raw, pod, scene).in_words()),
             beside,
             apart,
         }
     }
 
     pub fn word(&self, node: &Node) -> FilterResult {
+        let conflicts = self.conflicts(node).map(|(_, result)| result);
+        conflicts.fold(self.company(node), FilterResult::and)
+    }
+
+    /// Its affinity in words, if that excludes the node.
+    pub fn missing(&self, node: &Node) -> Option<String> {
+        let wanted: &String = self.wanted.as_ref()?;
+        matches!(self.company(node), FilterResult::No(_)).then(|| format!("its podAffinity ({wanted})"))
+    }
+
+    /// The anti-affinity that excludes the node in words, and its topology key. That of the pod itself is preferred.
+    pub fn rival(&self, node: &Node) -> Option<(String, String)> {
+        let mut lasting = self.conflicts(node);
+        let (term, _) = lasting.rfind(|(_, result)| matches!(result, FilterResult::No(_)))?;
+        let text: String = match term.holder.uid == self.pod.uid {
+            true => format!("its podAntiAffinity ({})", term.in_words()),
+            false => format!("the podAntiAffinity of pod {}", term.holder.full_name()),
+        };
+        Some((text, term.key.to_owned()))
+    }
+
+    fn company(&self, node: &Node) -> FilterResult {
         let here = |key: &str| node.labels.get(key).map(String::as_str);
         let is_beside = |(key, values): &(&str, BTreeSet<&str>)| here(key).is_some_and(|value| values.contains(value));
-        let company = if self.beside.iter().any(|(key, _)| here(key).is_none()) {
+        if self.beside.iter().any(|(key, _)| here(key).is_none()) {
             FilterResult::No(AFFINITY)
         } else if self.beside.iter().all(is_beside) {
             FilterResult::Pass
         } else {
             self.apart
-        };
-        let against = self.against.iter();
-        let conflicts = against.filter_map(|(key, places, doubt)| Some((places.get(here(key)?)?, doubt)));
-        let conflicts = conflicts.map(|(holder, doubt)| match (*holder, *doubt) {
-            (_, Some(doubt)) => FilterResult::Unsure(doubt),
-            (Some(priority), _) if priority >= self.priority => FilterResult::No(ANTI_AFFINITY),
-            _ => FilterResult::Later(ANTI_AFFINITY),
-        });
-        conflicts.fold(company, FilterResult::and)
+        }
+    }
+
+    fn conflicts(&self, node: &Node) -> impl DoubleEndedIterator<Item = (&Term<'a>, FilterResult)> {
+        self.against.iter().filter_map(move |(term, places)| {
+            let holder: Option<i32> = *places.get(node.labels.get(term.key)?.as_str())?;
+            let result = match (holder, term.doubt) {
+                (_, Some(doubt)) => FilterResult::Unsure(doubt),
+                (Some(priority), _) if priority >= self.pod.priority => FilterResult::No(ANTI_AFFINITY),
+                _ => FilterResult::Later(ANTI_AFFINITY),
+            };
+            Some((term, result))
+        })
     }
 }
 

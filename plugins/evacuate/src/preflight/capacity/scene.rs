@@ -43,7 +43,7 @@ impl<'a> Scene<'a> {
         let offered = resources.filter(|(_, amount)| **amount > 0);
         let mut scene = Self {
             open: others().filter(|n| closed(n).is_none()).copied().collect(),
-            closed: others().filter_map(|n| closed(n)).map(str::to_owned).collect(),
+            closed: others().filter_map(|n| Some(closed(n)?.word().to_owned())).collect(),
             offered: offered.map(|(name, _)| name.as_str()).collect(),
             all,
             targets: targets.clone(),
@@ -77,15 +77,33 @@ impl<'a> Scene<'a> {
     }
 }
 
-/// Why a node accepts no new pods. The scheduler checks taints, not the Ready condition, but the node controller sets the
-/// taint a moment after the condition.
-fn closed(node: &Node) -> Option<&'static str> {
+/// Why a node accepts no new pods. The easiest to change comes last.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Closed {
+    Deleting,
+    NotReady,
+    Cordoned,
+}
+
+impl Closed {
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Deleting => "being deleted",
+            Self::NotReady => "not ready",
+            Self::Cordoned => "cordoned",
+        }
+    }
+}
+
+/// The scheduler checks taints, not the Ready condition, but the node controller sets the taint a moment after the
+/// condition.
+pub fn closed(node: &Node) -> Option<Closed> {
     if node.deleting {
-        Some("being deleted")
+        Some(Closed::Deleting)
     } else if node.unschedulable {
-        Some("cordoned")
+        Some(Closed::Cordoned)
     } else if node.ready != Ready::True {
-        Some("not ready")
+        Some(Closed::NotReady)
     } else {
         None
     }

@@ -78,6 +78,16 @@ impl<'a> Spread<'a> {
         }
     }
 
+    /// The constraint that excludes the node for good, in words.
+    pub fn violated(&self, node: &Node) -> Option<String> {
+        let mut rules = self.rules.iter();
+        let rule = rules.find(|rule| !rule.allows(node, |domain| domain.least, rule.fewest))?;
+        Some(format!(
+            "its topologySpreadConstraint (maxSkew {} by {})",
+            rule.max_skew, rule.key
+        ))
+    }
+
     pub fn is_empty(&self) -> bool {
         self.rules.is_empty()
     }

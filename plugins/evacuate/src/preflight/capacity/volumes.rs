@@ -49,6 +49,25 @@ impl<'a> Bound<'a> {
     }
 }
 
+/// The first claim of the pod whose volume the node cannot reach.
+pub fn out_of_reach<'a>(pod: &'a Pod, volumes: &'a Seen<Volumes>, node: &Node) -> Option<(&'a Claim, &'a Volume)> {
+    let mut bound = lasting(pod).filter_map(|claim| Some((claim, volumes.known()?.get(pod, claim)?)));
+    bound.find(|(_, volume)| {
+        let mut terms = volume.node_affinity.iter();
+        terms.any(|terms| !affinity::selects(terms, node)) || !zone_agrees(&volume.labels, &node.labels)
+    })
+}
+
+/// The labels that a node needs for the volume.
+pub fn place(volume: &Volume) -> String {
+    let of_labels = || {
+        let mut keys = PLACES.iter();
+        keys.find_map(|(key, _)| Some(format!("{key}={}", volume.labels.get(*key)?)))
+    };
+    let terms = volume.node_affinity.as_ref();
+    terms.map(affinity::in_words).or_else(of_labels).unwrap_or_default()
+}
+
 /// The volumes on a node, including those of pods placed so far: each CSI driver that has a limit, the limit, and the
 /// names of its volumes.
 pub struct Attached<'a>(Vec<(&'a str, i64, HashSet<&'a str>)>);

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use upkeep::ui::plural;
 
+use super::Obstacle;
+
 /// Whether other nodes can run the replacement of a planned pod.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Fit {
@@ -13,9 +15,9 @@ pub enum Fit {
         nodes: usize,
     },
     /// No node takes it together with the others, or only one that has yet to become free. Not proven.
-    Tight { reasons: String },
+    Tight { reasons: String, obstacle: Obstacle },
     /// No node can take it, regardless of the other planned pods. Without reasons, there is no other node.
-    Impossible { reasons: String },
+    Impossible { reasons: String, obstacle: Obstacle },
     /// Cannot be determined.
     Unknown { why: String },
     /// Nothing re-creates it.
@@ -23,23 +25,30 @@ pub enum Fit {
 }
 
 impl Fit {
-    /// A fragment for a table: `fits on 4 nodes`, `proven impossible: 3 insufficient cpu, 1 taint`.
+    /// The value in documents: `fits on 4 nodes`, `proven impossible: 3 insufficient cpu, 1 taint`.
     pub fn text(&self) -> String {
         match self {
             Self::Fits { nodes } => format!("fits on {}", plural(*nodes, "node")),
-            Self::Tight { reasons } => format!("tight: {reasons}"),
-            Self::Impossible { reasons } if reasons.is_empty() => "proven impossible: no other node".into(),
-            Self::Impossible { reasons } => format!("proven impossible: {reasons}"),
+            Self::Tight { reasons, .. } => format!("tight: {reasons}"),
+            Self::Impossible { reasons, .. } if reasons.is_empty() => "proven impossible: no other node".into(),
+            Self::Impossible { reasons, .. } => format!("proven impossible: {reasons}"),
             Self::Unknown { why } => format!("unknown: {why}"),
             Self::NotReplaced { why } => format!("not replaced: {why}"),
         }
     }
 
-    /// Ends "no other node can run the replacement: ..." if that is proven.
-    pub fn impossible(&self) -> Option<String> {
+    /// As [`Fit::text`], where a finding names the obstacle.
+    pub fn in_short(&self) -> String {
         match self {
-            Self::Impossible { reasons } if reasons.is_empty() => Some("there is none".into()),
-            Self::Impossible { reasons } => Some(reasons.clone()),
+            Self::Impossible { .. } => "proven impossible".to_owned(),
+            _ => self.text(),
+        }
+    }
+
+    /// Why no other node can run the replacement, if that is proven.
+    pub fn impossible(&self) -> Option<&Obstacle> {
+        match self {
+            Self::Impossible { obstacle, .. } => Some(obstacle),
             _ => None,
         }
     }

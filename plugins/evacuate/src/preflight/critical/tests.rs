@@ -237,6 +237,7 @@ fn data_that_stay() {
         let pods = vec![pod("p", "t", "web", claimed), pod("x", "a", "web", json!({}))];
         let mut facts = facts(1, vec![node("t", json!({}))], pods);
         let volume = Volume {
+            is_shared: false,
             driver: None,
             name: "v".into(),
             node_affinity: None,

@@ -76,6 +76,7 @@ fn volume(name: &str, host: Option<&str>) -> Volume {
         serde_json::from_value(json!({"nodeSelectorTerms": [term]})).unwrap()
     });
     Volume {
+        is_shared: false,
         name: name.into(),
         node_affinity: selector,
         labels: Default::default(),

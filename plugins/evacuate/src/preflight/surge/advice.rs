@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::{impossible, surges};
 use crate::{
     facts::{Facts, Pod, Uid},
+    preflight::capacity::{Fit, Obstacle},
     rules::options::{OnBlocked, Settings, SurgeMode, Verb},
 };
 
@@ -14,6 +15,7 @@ pub struct Advice {
     flags: BTreeMap<Uid, &'static str>,
     /// As `Surges::single`.
     single: BTreeMap<Uid, String>,
+    obstacles: BTreeMap<Uid, Obstacle>,
 }
 
 impl Advice {
@@ -32,6 +34,19 @@ impl Advice {
             }
         }
         advice
+    }
+
+    pub fn without_room(mut self, fits: &BTreeMap<Uid, Fit>) -> Self {
+        let each = fits
+            .iter()
+            .filter_map(|(uid, fit)| Some((uid.clone(), fit.impossible()?.clone())));
+        self.obstacles = each.collect();
+        self
+    }
+
+    /// Why no other node can run one of them.
+    pub fn obstacle(&self, pods: &[&Pod]) -> Option<&Obstacle> {
+        pods.iter().find_map(|pod| self.obstacles.get(&pod.uid))
     }
 
     /// The flag that moves all of them.

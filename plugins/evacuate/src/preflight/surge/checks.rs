@@ -178,7 +178,7 @@ fn room(case: &DeploymentPods) -> Option<String> {
         return None;
     }
     let mut fits = case.pods.iter().filter_map(|p| case.fits.get(&p.uid));
-    let why = fits.find_map(Fit::impossible)?;
+    let why = &fits.find_map(Fit::impossible)?.text;
     Some(format!(
         "no other node can run a replacement while the old pod runs: {why}"
     ))

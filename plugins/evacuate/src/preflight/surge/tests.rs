@@ -200,7 +200,7 @@ fn room_for_one_more() {
     kit.facts.nodes = Seen::Known(vec![node("n1", zone.clone()), node("n2", zone)]);
     assert_eq!(
         kit.refused(),
-        "no other node can run a replacement while the old pod runs: 1 pod anti-affinity"
+        "no other node can run a replacement while the old pod runs: its podAntiAffinity (app=web, by zone) excludes n2"
     );
 }
 

@@ -244,10 +244,6 @@ pub fn needs_consent(pod: &Pod, budget: &Budget) -> bool {
     !pod.ignores_budgets() && (pod.ready || !unready_is_free)
 }
 
-/// The ways out if a budget waits for replacements that no node can run.
-pub const WITHOUT_ROOM: &str = "add or uncordon a node that can run it, change the budget, or re-run with \
-                                --on-blocked=delete-after=DURATION to accept the outage";
-
 /// Whether the budget waits for this pod to get a node.
 pub fn is_unscheduled(pod: &Pod, budget: &Budget) -> bool {
     pod.node.is_empty() && pod.is_living() && budget.matches(pod)

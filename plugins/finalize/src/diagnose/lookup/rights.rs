@@ -24,6 +24,8 @@ pub enum Grant {
     Any,
     /// The finalizers of some kind of this group, and changes of the object itself.
     Group(String),
+    /// Any verb on `orders`, by name. With a ClusterRoleBinding, it shows a controller that lacks only a verb.
+    AnyVerb,
 }
 
 /// A workload that may remove the finalizer.
@@ -180,10 +182,11 @@ fn grants(rule: &PolicyRule, kind: &Kind, grant: &Grant) -> bool {
     let group = |wanted: &str| rule.api_groups.iter().flatten().any(|group| group == wanted);
     let resources = || rule.resources.iter().flatten();
     let finalizers = || resources().filter_map(|resource| resource.strip_suffix("/finalizers"));
-    writes(rule)
+    (writes(rule) || *grant == Grant::AnyVerb)
         && match grant {
             Grant::Finalizers => group(&kind.group) && finalizers().any(|plural| plural == kind.plural),
             Grant::Kind => group(&kind.group) && has(&rule.resources, &kind.plural),
+            Grant::AnyVerb => group(&kind.group) && resources().any(|resource| *resource == kind.plural),
             Grant::Any => {
                 let finalizers = finalizers().any(|plural| plural == kind.plural || plural == "*");
                 changes(rule, kind) || (finalizers && has(&rule.api_groups, &kind.group))

@@ -9,7 +9,7 @@ use super::{
     removal::{self, Via},
 };
 use crate::{
-    diagnose::{Actor, Answered, Cause, Draft, ENSURES, Liveness, Lookup, Unknown},
+    diagnose::{Answered, Cause, Draft, ENSURES, Liveness, Lookup, Unknown},
     facts::{ApiFailure, Item},
     knowledge::{Basis, Entry, Risk},
     remedy::{Fix, Force, Remedy},
@@ -52,34 +52,50 @@ fn by_controller(
     let entry = lookup.entry(name, item.kind);
     let removable = may_be_removed(lookup, item, name);
     // Queried together with everything else.
-    let dry_run = removable.then(|| removal::dry_run(lookup, item, name)).flatten();
+    let dry_run = (removable && !draft.is_aside)
+        .then(|| removal::dry_run(lookup, item, name))
+        .flatten();
     let mut owner = controller::owner(lookup, item, name, entry)?;
     controller::why_idle(lookup, item, name, entry, &mut owner)?;
-    let Owner {
-        mut actor,
-        mut remedies,
-        hints,
-    } = owner;
+    if !draft.is_aside {
+        controller::follow_dependents(lookup, item, name, entry, &mut owner)?;
+    }
     if let Some(failure) = unreadable {
-        actor.liveness = Liveness::Unreadable;
-        actor.evidence = format!("cannot determine what uses the object: {}", failure.message);
+        owner.actor.liveness = Liveness::Unreadable;
+        owner.actor.evidence = format!("cannot determine what uses the object: {}", failure.message);
     }
-    let can_start = remedies.iter().any(|r| r.force == Force::Repair && r.fix.is_some());
-    if let Some(right) = entry.and_then(|entry| advice(entry, &actor, can_start))
-        && !remedies.iter().any(|r| r.text == right)
-    {
-        remedies.push(Remedy::by_hand(Force::Repair, right));
-    }
+    let general: Vec<String> = entry.map(|entry| advice(entry, &owner)).unwrap_or_default();
+    let Owner {
+        actor,
+        remedies: starts,
+        hints,
+        reasons,
+        mut details,
+    } = owner;
+    let (reasons, steps): (Vec<String>, Vec<Vec<Remedy>>) = reasons.into_iter().map(|one| (one.why, one.steps)).unzip();
+    let mut remedies: Vec<Remedy> = steps.into_iter().flatten().chain(starts).collect();
+    // What finalize can do itself leads.
+    remedies.sort_by_key(|remedy| remedy.fix.is_none());
+    // No other step helps a controller that cannot run again.
+    let at: usize = if actor.closed_home.is_some() { 0 } else { remedies.len() };
+    remedies.splice(
+        at..at,
+        general.into_iter().map(|step| Remedy::by_hand(Force::Repair, step)),
+    );
+    // Beside a known reason, the purpose of the finalizer is a detail.
+    let mut purpose: Option<String> = entry.map(|entry| format!("{ENSURES} {}", entry.protects));
+    details.extend(purpose.take_if(|_| !reasons.is_empty()));
     let removal = removal::judge(lookup, draft, item, name, dry_run, (&actor, entry));
     if let Some(via) = removal.via.filter(|_| removable) {
         remedies.push(remove(lookup, item, name, entry, via));
     }
-    remedies.sort_by_key(|remedy| remedy.force);
     let subject = item.reference();
     let summary = format!("{subject} waits for {} to remove its finalizer {name}", actor.name);
     draft.add(
         Cause::new(cause_of(item, name), vec![subject], summary)
-            .evidence(entry.map(|entry| format!("{ENSURES} {}", entry.protects)))
+            .evidence(reasons)
+            .evidence(purpose)
+            .details(details)
             .evidence(
                 actor
                     .closed_home
@@ -95,13 +111,17 @@ fn by_controller(
     Ok(())
 }
 
-/// What people can do for the controller. `can_start`: finalize can start it.
-fn advice(entry: &Entry, actor: &Actor, can_start: bool) -> Option<String> {
-    match actor.liveness {
-        _ if actor.closed_home.is_some() => Some(entry.without_controller()),
-        Liveness::Alive | Liveness::Stalled => entry.right.clone(),
-        _ if can_start => entry.preparation(),
-        _ => Some(entry.steps().join("; ")),
+/// The general steps that apply now. A known reason has a step of its own.
+fn advice(entry: &Entry, owner: &Owner) -> Vec<String> {
+    let has_reason: bool = !owner.reasons.is_empty();
+    match owner.actor.liveness {
+        _ if owner.actor.closed_home.is_some() => vec![entry.without_controller()],
+        Liveness::Alive | Liveness::Stalled | Liveness::MaybeAlive if has_reason => Vec::new(),
+        Liveness::Alive | Liveness::Stalled => Vec::from_iter(entry.right.clone()),
+        _ if !owner.remedies.is_empty() => Vec::from_iter(entry.preparation()),
+        Liveness::Unreadable => vec![entry.while_running().to_owned()],
+        Liveness::MaybeAlive => vec![format!("if the controller runs: {}", entry.while_running())],
+        Liveness::Dead | Liveness::Unknown => entry.while_down(),
     }
 }
 
@@ -182,7 +202,10 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::diagnose::testing::{Cluster, ago, check, deleting, node};
+    use crate::diagnose::{
+        Actor,
+        testing::{Cluster, ago, check, deleting, node},
+    };
 
     #[test]
     fn values_are_told_in_words_down_to_a_depth() {
@@ -200,20 +223,16 @@ mod tests {
         let entry =
             "{finalizers: [a], remover: b, protects: c, stripped: d, risk: data, first: save it, right: check it}";
         let entry: Entry = serde_yaml::from_str(entry).unwrap();
-        for alive in [Liveness::Alive, Liveness::Stalled] {
-            assert_eq!(
-                advice(&entry, &Actor::new("keeper", alive, ""), false).as_deref(),
-                Some("check it")
-            );
-        }
-        assert_eq!(
-            advice(&entry, &Actor::new("keeper", Liveness::Dead, ""), true).as_deref(),
-            Some("before the controller runs: save it")
-        );
-        assert_eq!(
-            advice(&entry, &Actor::new("keeper", Liveness::Dead, ""), false),
-            Some(entry.steps().join("; "))
-        );
+        let advised = |liveness: Liveness| advice(&entry, &Actor::new("keeper", liveness, "").into());
+        assert_eq!(advised(Liveness::Alive), ["check it"]);
+        assert_eq!(advised(Liveness::Stalled), ["check it"]);
+        assert_eq!(advised(Liveness::MaybeAlive), ["if the controller runs: check it"]);
+        assert_eq!(advised(Liveness::Dead)[0], "start the controller, but first: save it");
+        let stopped = Owner {
+            remedies: vec![Remedy::by_hand(Force::Repair, "scale it")],
+            ..Actor::new("keeper", Liveness::Dead, "").into()
+        };
+        assert_eq!(advice(&entry, &stopped), ["before the controller runs: save it"]);
     }
 
     #[test]

@@ -192,6 +192,7 @@ fn topology_spread() {
 #[test]
 fn volumes_stay_where_they_are() {
     let volume = |name: &str, zone: &str| Volume {
+        is_shared: false,
         name: name.into(),
         node_affinity: serde_json::from_value(json!({"nodeSelectorTerms": [
             {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}]}))

@@ -186,6 +186,7 @@ fn r07_host_ports_of_sidecars() {
 #[test]
 fn r07_volume_limits_and_volumes_that_are_made_anew() {
     let volume = |name: &str| Volume {
+        is_shared: false,
         name: name.into(),
         node_affinity: None,
         labels: BTreeMap::new(),

@@ -91,7 +91,7 @@ fn by_rights(lookup: &Lookup<'_>, item: Item<'_>, finalizer: &str) -> Answered<O
 pub fn by_grant(kind: &Kind, grant: &Grant, found: &[Candidate<'_>]) -> Owner {
     let right = match grant {
         Grant::Finalizers => format!("{}/finalizers", kind.plural),
-        Grant::Kind | Grant::Any => kind.resource(),
+        Grant::Kind | Grant::Any | Grant::AnyVerb => kind.resource(),
         Grant::Group(group) => format!("finalizers of {group}"),
     };
     let first = found.iter().find(|c| c.workload.ready > 0).or(found.first());
@@ -138,7 +138,7 @@ impl<'a> Hints<'a> {
         Owner {
             remedies: stopped.take(SHOWN).map(|w| start_by_hand(w)).collect(),
             hints: self.lines,
-            actor: Actor::new(UNKNOWN_CONTROLLER, liveness, evidence),
+            ..Actor::new(UNKNOWN_CONTROLLER, liveness, evidence).into()
         }
     }
 

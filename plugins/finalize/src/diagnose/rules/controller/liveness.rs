@@ -24,6 +24,35 @@ pub struct Owner {
     pub remedies: Vec<Remedy>,
     /// Others can write these, too. They are shown, and decide nothing.
     pub hints: Vec<String>,
+    /// Why it does not act.
+    pub reasons: Vec<Reason>,
+    /// See [`crate::diagnose::Cause::details`].
+    pub details: Vec<String>,
+}
+
+/// Why a controller does not remove its finalizer, and the steps that change that.
+pub struct Reason {
+    pub why: String,
+    pub steps: Vec<Remedy>,
+}
+
+impl Reason {
+    pub fn new(force: Force, (why, step): (String, String)) -> Self {
+        Self {
+            why,
+            steps: vec![Remedy::by_hand(force, step)],
+        }
+    }
+}
+
+impl Owner {
+    /// Waiting does not help against this reason.
+    pub fn stall(&mut self, reason: Reason) {
+        if self.actor.liveness == Liveness::Alive {
+            self.actor.liveness = Liveness::Stalled;
+        }
+        self.reasons.push(reason);
+    }
 }
 
 impl From<Actor> for Owner {
@@ -32,6 +61,8 @@ impl From<Actor> for Owner {
             actor,
             remedies: Vec::new(),
             hints: Vec::new(),
+            reasons: Vec::new(),
+            details: Vec::new(),
         }
     }
 }

@@ -4,6 +4,7 @@
 //! managers, Leases, labels, ownerReferences) are only shown as hints.
 
 mod hints;
+mod listed;
 mod liveness;
 mod messages;
 mod paused;
@@ -15,12 +16,13 @@ mod users;
 use wildmatch::WildMatch;
 
 pub use self::{
+    listed::follow_dependents,
     liveness::{Owner, by_lease},
     users::users,
 };
 use self::{
-    liveness::{decide, unreadable},
-    permission::{is_terminating, missing_right},
+    liveness::{Reason, decide, unreadable},
+    permission::{is_terminating, is_trusted, missing_right},
     start::{closed_home, guard_start, precaution, start_by_hand_only},
 };
 use super::references::used_by;
@@ -29,8 +31,11 @@ use crate::{
     diagnose::{Actor, Answered, Liveness, Lookup, PERSON},
     facts::{Item, Workload, is_built_in},
     knowledge::{Entry, Part},
-    remedy::{Force, Remedy},
+    remedy::Force,
 };
+
+/// So many workloads with the name of a controller are checked.
+const TRIED: usize = 8;
 
 /// The controller, with the remedies that start it. A tenant chooses the name of a finalizer, so it never starts a
 /// workload that may not remove the finalizer.
@@ -167,19 +172,63 @@ fn by_workload(lookup: &Lookup<'_>, item: Item<'_>, entry: &Entry) -> Answered<O
     let (able, others): (Vec<&Workload>, Vec<&Workload>) =
         elsewhere.into_iter().partition(|w| allowed.iter().any(|c| is(w, c)));
     candidates.extend(allowed.iter().filter(|c| able.iter().any(|w| is(w, c))));
-    let mut owner = if candidates.is_empty() {
-        no_such_workload(lookup, item, entry)?
-    } else {
-        by_entry(entry, &candidates)
-    };
-    // It may have lost the right.
-    if candidates.is_empty()
-        && matches!(owner.actor.liveness, Liveness::Dead | Liveness::Unknown)
-        && others.iter().any(|w| w.ready > 0)
-    {
-        owner.actor.liveness = Liveness::MaybeAlive;
+    with_unable(lookup, item, entry, &candidates, &others)
+}
+
+/// `unable` have the name of the controller, but may not change the object. One of them may have lost the right.
+fn with_unable(
+    lookup: &Lookup<'_>,
+    item: Item<'_>,
+    entry: &Entry,
+    able: &[Candidate<'_>],
+    unable: &[&Workload],
+) -> Answered<Owner> {
+    let running: Vec<&Workload> = unable.iter().copied().filter(|w| w.ready > 0).collect();
+    let mut installed: Option<Owner> = None;
+    for workload in running.iter().take(TRIED) {
+        if is_trusted(lookup, item, Some(entry), workload)? {
+            installed = Some(by_entry(
+                entry,
+                &[Candidate {
+                    workload,
+                    trusted: true,
+                }],
+            ));
+            break;
+        }
     }
-    owner.hints.extend(others.iter().map(|w| {
+    // `why_idle` names the right that it lacks.
+    if let Some(owner) = installed.take_if(|_| able.iter().all(|c| c.workload.ready == 0)) {
+        return Ok(owner);
+    }
+    let mut owner: Owner = match able {
+        [] => no_such_workload(lookup, item, entry)?,
+        _ => by_entry(entry, able),
+    };
+    // Two installations, such as two CSI drivers: the object can belong to either.
+    if let Some(other) = installed
+        && let Some(mut lack) = missing_right(lookup, item, &other.actor, Some(entry))?
+    {
+        lack.reason.why = format!("a second workload may be the controller: {}", lack.reason.why);
+        owner.reasons.push(lack.reason);
+        owner.details.extend(lack.detail);
+        return Ok(owner);
+    }
+    if let Some(workload) = running.first().filter(|_| able.is_empty())
+        && matches!(owner.actor.liveness, Liveness::Dead | Liveness::Unknown)
+    {
+        let evidence: String = format!(
+            "{} has its name, which any user can choose",
+            liveness::pods_of(workload)
+        );
+        owner.actor = Actor {
+            workload: Some(workload.key()),
+            ..Actor::new(&entry.remover, Liveness::MaybeAlive, evidence)
+        };
+        owner.remedies.clear();
+    }
+    let rest = unable.iter().filter(|w| Some(w.key()) != owner.actor.workload);
+    owner.hints.extend(rest.map(|w| {
         format!(
             "hint: {} has the name of the controller, but is in another namespace, and its ServiceAccount cannot \
              change {}",
@@ -215,15 +264,15 @@ fn no_such_workload(lookup: &Lookup<'_>, item: Item<'_>, entry: &Entry) -> Answe
         }
     }
     let names = entry.workloads.join(", ");
-    let evidence = match entry.namespaces.as_slice() {
-        [] => format!("no workload in this cluster is named {names}"),
-        homes => format!(
-            "no workload in this cluster is named {names} (usually in {})",
-            homes.join(", ")
-        ),
+    let detail = match entry.namespaces.as_slice() {
+        [] => format!("its workload is usually named {names}"),
+        homes => format!("its workload is usually named {names}, in {}", homes.join(", ")),
     };
-    let evidence = format!("{evidence}: it is uninstalled, or does not run in a pod");
-    Ok(Actor::new(&entry.remover, Liveness::Unknown, evidence).into())
+    let evidence: &str = "no workload has its usual name: it is uninstalled, or does not run in a pod";
+    Ok(Owner {
+        details: vec![detail],
+        ..Actor::new(&entry.remover, Liveness::Unknown, evidence).into()
+    })
 }
 
 /// Adds why a controller does not act although it is alive: from the object, from its users, from its rights. Only the
@@ -244,32 +293,30 @@ pub fn why_idle(
     let events = messages::of_events(lookup, item.object);
     let used_by = used_by(lookup, item.object, entry.map_or(&[], |entry| entry.used_by.as_slice()));
     let missing_right = missing_right(lookup, item, &owner.actor, entry);
-    let mut reasons = Vec::new();
+    let mut reasons: Vec<Reason> = Vec::new();
     let mut messages = Vec::new();
+    if let Some(lack) = missing_right? {
+        reasons.push(lack.reason);
+        owner.details.extend(lack.detail);
+    }
     if let Ok(raw) = raw? {
         let paused = paused::paused(lookup, item, raw)?;
-        reasons.extend(paused.map(|(why, line)| (why, format!("resume the controller: {line}"), Force::Repair)));
-        reasons.extend(messages::detach_error(item, raw).map(|(why, way)| (why, way, Force::Repair)));
+        let paused = paused.map(|(why, line)| (why, format!("resume the controller: {line}")));
+        let found = paused.into_iter().chain(messages::detach_error(item, raw));
+        reasons.extend(found.map(|reason| Reason::new(Force::Repair, reason)));
         messages.extend(messages::of_status(raw));
     }
     messages.extend(events?);
-    reasons.extend(used_by?.map(|(why, way)| (why, way, Force::EvictUser)));
-    reasons.extend(missing_right?.map(|(why, way)| (why, way, Force::Repair)));
+    reasons.extend(used_by?.map(|reason| Reason::new(Force::EvictUser, reason)));
     // Others may write such messages, too. The namespace itself shows whether it is being deleted.
     if let Some(namespace) = item.namespace.as_deref().filter(|_| messages::must_create(&messages))
         && is_terminating(lookup, namespace)?
     {
         let why = "it tries to create an object in a namespace that is being deleted, which the API server refuses";
         let way = "do the cleanup of the controller yourself, then remove the finalizer";
-        reasons.push((why.to_owned(), way.to_owned(), Force::Repair));
+        reasons.push(Reason::new(Force::Repair, (why.to_owned(), way.to_owned())));
     }
-    for (why, way, force) in reasons {
-        if owner.actor.liveness == Liveness::Alive {
-            owner.actor.liveness = Liveness::Stalled;
-        }
-        owner.hints.push(why);
-        owner.remedies.push(Remedy::by_hand(force, way));
-    }
+    reasons.into_iter().for_each(|reason| owner.stall(reason));
     owner.hints.extend(messages);
     Ok(())
 }

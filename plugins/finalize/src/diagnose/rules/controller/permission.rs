@@ -3,11 +3,20 @@
 use upkeep::{access::Right, discovery::Kind, ui::command};
 use wildmatch::WildMatch;
 
+use super::liveness::Reason;
 use crate::{
-    diagnose::{Actor, Answered, Lookup},
+    diagnose::{Actor, Answered, Lookup, lookup::Grant},
     facts::{Item, Key, Query, Workload},
     knowledge::Entry,
+    remedy::{Force, Remedy},
 };
+
+/// A right that a controller lacks.
+pub struct Lack {
+    pub reason: Reason,
+    /// How to revoke a grant that the controller needs for good.
+    pub detail: Option<String>,
+}
 
 /// The right that a controller lacks, and how to grant it. Nothing if it has the right, or if that is unknown.
 pub fn missing_right(
@@ -15,7 +24,7 @@ pub fn missing_right(
     item: Item<'_>,
     actor: &Actor,
     entry: Option<&Entry>,
-) -> Answered<Option<(String, String)>> {
+) -> Answered<Option<Lack>> {
     let Some(key) = &actor.workload else { return Ok(None) };
     let Ok(workloads) = lookup.workloads()? else {
         return Ok(None);
@@ -23,6 +32,49 @@ pub fn missing_right(
     let Some(workload) = workloads.iter().find(|w| w.key() == *key) else {
         return Ok(None);
     };
+    let Some(verbs) = missing_verbs(lookup, item, workload, entry)? else {
+        return Ok(None);
+    };
+    let (namespace, account) = workload.account();
+    let within = item.namespace.as_ref().map(|name| format!(" in namespace {name}"));
+    let what = format!("{verbs} {}{}", item.kind.resource(), within.unwrap_or_default());
+    let (mut steps, mut detail): (Vec<String>, Option<String>) = (Vec::new(), None);
+    // All pods without a ServiceAccount of their own run as `default`.
+    if account == "default" {
+        steps.push("give the pods of the controller a ServiceAccount of their own with this permission".to_owned());
+    } else if !is_trusted(lookup, item, entry, workload)? {
+        steps.push(format!("if {} is the controller, grant that", workload.title()));
+    } else {
+        let is_wider: bool = match item.namespace.as_deref() {
+            Some(within) => is_terminating(lookup, within)?,
+            None => false,
+        };
+        let within: Option<&str> = item.namespace.as_deref().filter(|_| !is_wider);
+        let [allow, revoke] = grant(item.kind, within, (namespace, account));
+        if is_wider {
+            steps.push(format!(
+                "grant that in all namespaces, because a Terminating one takes no RoleBinding: '{allow}'"
+            ));
+            steps.push(format!("revoke it when the object is deleted: '{revoke}'"));
+        } else {
+            steps.push(format!("grant that: '{allow}'"));
+            detail = Some(format!("to revoke the grant: '{revoke}'"));
+        }
+    }
+    let reason = Reason {
+        why: format!("its ServiceAccount {namespace}/{account} cannot {what}"),
+        steps: Vec::from_iter(steps.into_iter().map(|step| Remedy::by_hand(Force::Repair, step))),
+    };
+    Ok(Some(Lack { reason, detail }))
+}
+
+/// The verbs of which the workload needs one, if the API server allows it none.
+fn missing_verbs(
+    lookup: &Lookup<'_>,
+    item: Item<'_>,
+    workload: &Workload,
+    entry: Option<&Entry>,
+) -> Answered<Option<&'static str>> {
     let (namespace, account) = workload.account();
     let may = |verb, subresource| {
         let right = Right {
@@ -39,28 +91,27 @@ pub fn missing_right(
             right,
         })
     };
+    if entry.is_some_and(|entry| entry.patches) {
+        return Ok(may("patch", "")?.is_err().then_some("patch"));
+    }
     // Either is enough to remove a finalizer. The last one is what an operator's own role has for that.
     let (update, patch, finalizers) = (may("update", ""), may("patch", ""), may("update", "finalizers"));
-    if update?.is_ok() || patch?.is_ok() || finalizers?.is_ok() {
-        return Ok(None);
+    Ok((update?.is_err() && patch?.is_err() && finalizers?.is_err()).then_some("update or patch"))
+}
+
+/// Whether more than its name says that the workload is the controller: only an administrator can put it into its usual
+/// namespace or into kube-system, or give it a right to this kind in the whole cluster.
+pub fn is_trusted(lookup: &Lookup<'_>, item: Item<'_>, entry: Option<&Entry>, workload: &Workload) -> Answered<bool> {
+    if is_known(entry, workload) {
+        return Ok(true);
     }
-    let within = item.namespace.as_ref().map(|name| format!(" in namespace {name}"));
-    let what = format!("{}{}", item.kind.resource(), within.unwrap_or_default());
-    let evidence = format!("its ServiceAccount {namespace}/{account} cannot update or patch {what}");
-    let needs = format!("ServiceAccount {namespace}/{account} needs permission to update or patch {what}");
-    // All pods without a ServiceAccount of their own run as `default`.
-    let way = if account == "default" {
-        format!("{needs}: give the pods of the controller a ServiceAccount of their own with this permission")
-    } else if !is_known(entry, workload) {
-        format!("{needs}: if this is the controller, grant it")
-    } else {
-        let to = (namespace, account);
-        match item.namespace.as_deref() {
-            Some(within) if is_terminating(lookup, within)? => grant(item.kind, None, to),
-            within => grant(item.kind, within, to),
-        }
-    };
-    Ok(Some((evidence, way)))
+    let mut names = entry.iter().flat_map(|entry| &entry.workloads);
+    if !names.any(|name| WildMatch::new(name).matches(&workload.object.name)) {
+        return Ok(false);
+    }
+    let bound = lookup.candidates(item.kind, None, &Grant::AnyVerb)?;
+    Ok(workload.account().0 == "kube-system"
+        || bound.is_ok_and(|bound| bound.iter().any(|one| std::ptr::eq(one.workload, workload))))
 }
 
 /// Whether the knowledge base names the workload and its namespace: a name alone is not enough to grant a right.
@@ -80,7 +131,7 @@ pub fn is_terminating(lookup: &Lookup<'_>, namespace: &str) -> Answered<bool> {
 }
 
 /// The commands that grant the right, in a namespace or everywhere, and revoke it.
-fn grant(kind: &Kind, within: Option<&str>, (namespace, account): (&str, &str)) -> String {
+fn grant(kind: &Kind, within: Option<&str>, (namespace, account): (&str, &str)) -> [String; 2] {
     // The name is only used here, so the command that revokes the grant deletes nothing else.
     let name = format!("kubectl-finalize-{account}-{}", kind.plural);
     let (role, binding) = match within {
@@ -100,20 +151,12 @@ fn grant(kind: &Kind, within: Option<&str>, (namespace, account): (&str, &str)) 
         format!("--{role}={name}"),
         format!("--serviceaccount={namespace}:{account}"),
     ];
-    let scope = match within {
-        Some(namespace) => format!(" in namespace {namespace}"),
-        None if kind.namespaced => {
-            " in all namespaces (no RoleBinding can be created in a namespace that is being deleted)".to_owned()
-        }
-        None => String::new(),
-    };
-    format!(
-        "allow it to change {}{scope} until the object is deleted: '{}', then '{}'; revoke it afterwards: '{}'",
-        kind.resource(),
+    let allow: String = format!(
+        "{} && {}",
         line(&format!("kubectl create {role}"), &rules),
         line(&format!("kubectl create {binding}"), &to),
-        line(&format!("kubectl delete {binding},{role}"), &[]),
-    )
+    );
+    [allow, line(&format!("kubectl delete {binding},{role}"), &[])]
 }
 
 #[cfg(test)]
@@ -136,19 +179,19 @@ mod tests {
             plural: "orders".into(),
             ..Kind::default()
         };
-        let text = grant(&kind, Some("shop"), ("ops", "keeper"));
+        let text = grant(&kind, Some("shop"), ("ops", "keeper")).join("\n");
         for line in [
-            "'kubectl create role kubectl-finalize-keeper-orders --verb=get,list,watch,update,patch \
-             --resource=orders.shop.example.com -n shop'",
-            "'kubectl create rolebinding kubectl-finalize-keeper-orders --role=kubectl-finalize-keeper-orders \
-             --serviceaccount=ops:keeper -n shop'",
-            "'kubectl delete rolebinding,role kubectl-finalize-keeper-orders -n shop'",
+            "kubectl create role kubectl-finalize-keeper-orders --verb=get,list,watch,update,patch \
+             --resource=orders.shop.example.com -n shop",
+            "kubectl create rolebinding kubectl-finalize-keeper-orders --role=kubectl-finalize-keeper-orders \
+             --serviceaccount=ops:keeper -n shop",
+            "kubectl delete rolebinding,role kubectl-finalize-keeper-orders -n shop",
         ] {
             assert!(text.contains(line), "{text}");
         }
-        let text = grant(&kind, None, ("ops", "keeper"));
+        let text = grant(&kind, None, ("ops", "keeper")).join("\n");
         assert!(
-            text.contains("'kubectl delete clusterrolebinding,clusterrole kubectl-finalize-keeper-orders'"),
+            text.contains("kubectl delete clusterrolebinding,clusterrole kubectl-finalize-keeper-orders"),
             "{text}"
         );
     }

@@ -9,6 +9,7 @@ use crate::{
         rules::{cause_of, controller, finalizer, first_finalizers, refusal, removal::Via, waits},
     },
     facts::{Item, Query},
+    knowledge::Entry,
     remedy::{Force, Remedy},
 };
 
@@ -58,7 +59,8 @@ pub fn dependents<'a>(lookup: &Lookup<'a>, draft: &mut Draft, item: Item<'_>, na
         let entry = lookup.entry(name, item.kind);
         let owner = controller::owner(lookup, item, name, entry)?;
         if owner.actor.liveness != Liveness::Alive {
-            let right = entry.map(|entry| Remedy::by_hand(Force::Repair, entry.steps().join("; ")));
+            let steps = entry.into_iter().flat_map(Entry::while_down);
+            let right = steps.map(|step| Remedy::by_hand(Force::Repair, step));
             let remove = finalizer::remove(lookup, item, name, entry, Via::Object);
             cause = cause.remedies(right).remedies([remove]);
         }
