@@ -15,7 +15,7 @@ const LEAK: &str = r#"systemd-run -u leak -p OOMScoreAdjust=-1000 perl -e '
 /// SSH is not tracked, or nothing could read the node.
 const FLOOD: &str = r#"iptables -t raw -I PREROUTING -p tcp --dport 22 -j NOTRACK; iptables -t raw -I OUTPUT -p tcp --sport 22 -j NOTRACK
 sysctl -w net.netfilter.nf_conntrack_max=300
-systemd-run -u flood perl -MIO::Socket::INET -e '$server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:7000", Listen => 9);
+systemd-run -u flood perl -MIO::Socket::INET -e 'my $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:7000", Listen => 9);
     while (1) { $client = IO::Socket::INET->new(PeerAddr => "127.0.0.1:7000", Timeout => 1) and push @kept, $client, scalar $server->accept }'
 until dmesg | grep 'table full'; do sleep 1; done"#;
 
@@ -57,7 +57,8 @@ pub fn healthy(site: &Site) {
 }
 
 pub fn ipvs(site: &Site) {
-    site.in_vm("ipvsadm -D -u 10.96.0.10:53");
+    // It hangs. Otherwise it would add the Service again within 30 seconds.
+    site.in_vm("pkill -STOP -x kube-proxy; ipvsadm -D -u 10.96.0.10:53");
     site.follow(&site.cause("--only=C40", "the Service kube-system/kube-dns"));
     site.holds("nodes pods traffic");
 }
@@ -67,7 +68,8 @@ pub fn swap(site: &Site) {
     site.refuses("w1 --reboot", "/dev/vdb in /etc/fstab");
     site.boot_vm();
     site.in_vm("grep vdb /proc/swaps");
-    repair(site).expect(0).says("swap is on");
+    let repaired: Ran = repair(site).expect(0);
+    site.in_vm(&repaired.says("swap is on").printed("sed "));
     rebooting(site, "w1", || {
         drop(site.incident("evacuate NODE --reboot --sudo", "w1 --yes").expect(0))
     });
@@ -92,7 +94,7 @@ pub fn clock(site: &Site) {
     site.in_vm("timedatectl set-ntp false; date -s '-1 day'");
     follow_cause(site, "behind yours", "is not valid there");
     until("the time", || {
-        site.in_vm("timedatectl show -P NTPSynchronized").contains("yes")
+        site.in_vm("timedatectl show -p NTPSynchronized").contains("yes")
     });
     repair(site).expect(0).says_nothing_of("clock");
 }

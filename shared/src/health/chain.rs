@@ -153,7 +153,7 @@ pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
         ETCD_UNIT => Link::Etcd,
         _ => Link::Runtime,
     };
-    let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.now() - at < BRIEFLY);
+    let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.is_recent(at, BRIEFLY));
     let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
         ("inactive", _) => (State::Stopped, "is stopped"),
         // etcd waits for the watches of its clients at a stop, until systemd kills it.

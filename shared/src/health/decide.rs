@@ -295,7 +295,7 @@ pub(super) fn has_new_process(own: &Reading) -> bool {
 
 fn outlook(case: &Case<'_>) -> Outlook {
     let own: &Reading = case.own;
-    let is_new = |time: i64| own.now() - time < SETTLING;
+    let is_new = |time: i64| own.is_recent(time, SETTLING);
     let has_new_process: bool = has_new_process(own);
     let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
     if has_exited && !(case.part.is_pod() && has_new_process) {

@@ -128,6 +128,13 @@ impl Reading {
         self.ask("clock", "").and_then(seconds).unwrap_or_default()
     }
 
+    /// Whether that was less than so many seconds ago. After the clock was set back, old times lie in the future.
+    pub(super) fn is_recent(&self, time: i64, seconds: i64) -> bool {
+        /// In seconds: the other answers come after that of the clock.
+        const LONGEST_READING: i64 = 600;
+        (-LONGEST_READING..seconds).contains(&(self.now() - time))
+    }
+
     /// The time of the last change, the size, the mode and the type.
     fn status(&self, path: &str) -> Option<&str> {
         let of_file: Option<&str> = self.answers.get(&format!("file {path}")).map(String::as_str);

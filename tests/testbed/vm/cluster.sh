@@ -40,4 +40,6 @@ form_vm() {
 	kubectl -n kube-system rollout status --timeout=2m deployment/coredns
 	say "kubeadm join on w1"
 	join_config w1 | kubeadm_on w1 join
+	kubectl wait --for=condition=Ready --timeout=3m node/w1
+	until host exec w1 ipvsadm -Sn | grep -q 10.96.0.10; do sleep 1; done
 }

@@ -122,7 +122,7 @@ pub fn is_requested(case: &Case<'_>) -> bool {
         && case
             .own
             .changed(BOOTSTRAP)
-            .is_some_and(|time| case.own.now() - time < 120)
+            .is_some_and(|time| case.own.is_recent(time, 120))
 }
 
 /// How a plugin creates this file again. The key of a CA stays on its node.

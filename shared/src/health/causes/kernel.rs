@@ -18,7 +18,7 @@ const DROPPING: i64 = 60;
 const USUAL_TABLE: u32 = 131_072;
 const KILLED: &str = "Out of memory: Kill";
 /// A restart of these is no way to free memory.
-const OWN_UNITS: [&str; 7] = ["kubelet", "containerd", "docker", "crio", "k3s", "etcd", "ssh"];
+const OWN_UNITS: [&str; 8] = ["kubelet", "containerd", "docker", "crio", "k3s", "rke2", "etcd", "ssh"];
 
 /// The texts in the log of this boot, with their age in seconds. The latest is the last of its kind.
 fn log(own: &Reading) -> Option<Vec<(i64, &str)>> {
@@ -31,8 +31,8 @@ fn log(own: &Reading) -> Option<Vec<(i64, &str)>> {
     Some(entries.collect())
 }
 
-fn recent<'a>(own: &'a Reading, beginning: &str, within: i64) -> Option<&'a str> {
-    let fits = |(age, text): &(i64, &str)| *age <= within && text.starts_with(beginning);
+fn recent<'a>(own: &'a Reading, words: &str, within: i64) -> Option<&'a str> {
+    let fits = |(age, text): &(i64, &str)| *age <= within && text.contains(words);
     Some(log(own)?.into_iter().rfind(fits)?.1)
 }
 
@@ -43,8 +43,8 @@ fn with_line(cause: Cause, line: Option<&str>) -> Cause {
     }
 }
 
-fn last_kill(own: &Reading, within: i64) -> Option<&str> {
-    recent(own, KILLED, within)?.split(" total-vm").next()
+fn last_kill(own: &Reading) -> Option<&str> {
+    recent(own, KILLED, PRESSURE)?.split(" total-vm").next()
 }
 
 pub fn memory(case: &Case<'_>) -> Option<Cause> {
@@ -52,9 +52,9 @@ pub fn memory(case: &Case<'_>) -> Option<Cause> {
     let left: u64 = own.memory("MemAvailable")?;
     let has_pressure: bool = case.symptom.state == State::MemoryPressure;
     if left < LEAST_MEMORY || (has_pressure && left < own.memory("MemTotal")? / ENOUGH_MEMORY) {
-        return Some(with_line(lack(own, left), last_kill(own, PRESSURE)).of_host());
+        return Some(with_line(lack(own, left), last_kill(own)).of_host());
     }
-    let line: &str = has_pressure.then(|| last_kill(own, PRESSURE))??;
+    let line: &str = has_pressure.then(|| last_kill(own))??;
     let node: String = format!("node/{}", own.node);
     let wait: String = command(
         "kubectl wait --for=condition=MemoryPressure=false --timeout=6m",
@@ -82,7 +82,7 @@ fn lack(own: &Reading, left: u64) -> Cause {
         human_bytes(size << 10),
         words[2..].join(" ")
     );
-    // A container is in a scope, whose name has its ID.
+    // ps shows the outermost unit, so a container cannot choose the name: it is in a scope, or in its runtime.
     let is_service: bool = unit.ends_with(".service") && !OWN_UNITS.iter().any(|name| unit.starts_with(name));
     let is_plain: bool = unit.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)) && !unit.starts_with('-');
     let has_most: bool = own.memory("MemTotal").is_some_and(|all| size > all / 3);
@@ -107,11 +107,7 @@ pub fn full_conntrack(own: &Reading) -> Option<(u32, u32, Option<&str>)> {
     let (count, most) = count
         .zip(most)
         .filter(|(count, most)| *most > 0 && *count >= most - most / 10)?;
-    let line: Option<&str> = log(own)
-        .into_iter()
-        .flatten()
-        .rfind(|(age, text)| *age <= DROPPING && text.starts_with("nf_conntrack: ") && text.contains("table full"))
-        .map(|(_, text)| text);
+    let line: Option<&str> = recent(own, "nf_conntrack: table full", DROPPING);
     let is_unread: bool = own.has_missed("dmesg");
     (line.is_some() || (is_unread && count >= most)).then_some((count, most, line))
 }
@@ -157,9 +153,12 @@ pub fn read_only(own: &Reading, mount: &str, device: Option<&str>) -> Cause {
     let has_failed_disk: bool = lines.iter().any(|(_, text)| text.contains("I/O error, dev"));
     let error: Option<&str> =
         about(&["EXT4-fs error", "Shutting down", "forced readonly"]).or_else(|| about(&["Remounting"]));
+    // A control plane node needs its quorum checked first, and only ext4 is repaired at boot.
+    let boot_helps: bool =
+        about(&["EXT4-fs"]).is_some() && !has_failed_disk && !own.is_control_plane() && is_checked_at_boot(own, mount);
     let found: Cause = match error {
-        Some(_) if !has_failed_disk => cause(
-            "the kernel has found damage in it, and a boot checks it;",
+        Some(_) if boot_helps => cause(
+            "a boot runs fsck, which can ask questions on the console;",
             "systemctl reboot",
         ),
         _ => cause(
@@ -168,6 +167,14 @@ pub fn read_only(own: &Reading, mount: &str, device: Option<&str>) -> Cause {
         ),
     };
     with_line(found, error).of_host()
+}
+
+/// Its line in fstab has a pass for fsck.
+fn is_checked_at_boot(own: &Reading, mount: &str) -> bool {
+    let lines = own.file("/etc/fstab").unwrap_or_default().lines();
+    lines.map(|line| Vec::from_iter(line.split_whitespace())).any(|fields| {
+        matches!(fields[..], [source, at, _, _, _, pass] if !source.starts_with('#') && at == mount && pass != "0")
+    })
 }
 
 /// The kernel's name of the device that is mounted there: `vda1`, `dm-0`.

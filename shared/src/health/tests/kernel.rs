@@ -42,18 +42,32 @@ fn old_lines_alone_are_no_finding() {
 }
 
 #[test]
-fn only_damage_on_a_sound_disk_gets_a_reboot() {
-    for (lines, step) in [
-        (vec![(9, DAMAGE)], "systemctl reboot"),
-        (vec![(9, DAMAGE), (9, "I/O error, dev vda, sector 9")], "journalctl"),
-        (vec![(9, &DAMAGE.replace("vda1", "vda12"))], "journalctl"),
-        (vec![], "journalctl"),
-    ] {
-        let fault: Fault = logged(&lines)
+fn only_damage_that_a_boot_repairs_gets_a_reboot() {
+    let damaged = |lines: &[(u32, &str)], pass: u8| {
+        logged(lines)
             .set("disk /var/lib/kubelet", "4096 9000000 800000 0 0 ro /")
             .set("kernel mounts", "/dev/root / ext4 ro 0 0")
             .set("real /dev/root", "/dev/vda1")
-            .fault();
+            .set(
+                "file /etc/fstab",
+                &format!("1 40 644 regular file\n/dev/vda1 / ext4 defaults 0 {pass}"),
+            )
+    };
+    let worker = |lines: &[(u32, &str)], pass: u8| {
+        damaged(lines, pass)
+            .set("file /etc/kubernetes/scheduler.conf", "")
+            .set("file /etc/kubernetes/controller-manager.conf", "")
+    };
+    for (node, step) in [
+        (worker(&[(9, DAMAGE)], 1), "systemctl reboot"),
+        (worker(&[(9, DAMAGE)], 0), "journalctl"),
+        (damaged(&[(9, DAMAGE)], 1), "journalctl"),
+        (worker(&[(9, DAMAGE), (9, "I/O error, dev vda")], 1), "journalctl"),
+        (worker(&[(9, &DAMAGE.replace("vda1", "vda12"))], 1), "journalctl"),
+        (worker(&[(9, "XFS (vda1): Shutting down filesystem")], 1), "journalctl"),
+        (worker(&[], 1), "journalctl"),
+    ] {
+        let fault: Fault = node.fault();
         assert!(fault.id == "read-only-disk" && fault.hint.contains(step), "{fault:?}");
     }
 }
@@ -73,4 +87,12 @@ fn only_a_service_with_much_of_the_memory_is_stopped() {
             .fault();
         assert!(fault.id == "no-memory" && fault.hint.contains(step), "{fault:?}");
     }
+}
+
+#[test]
+fn a_clock_that_was_set_back_makes_no_start_new() {
+    let node: Recorded = logged(&[]).replace("unit kubelet", "NRestarts=", "NRestarts=1");
+    let yesterday: String = (node.own.now() - 86_400).to_string();
+    let node: Recorded = node.set("clock ", &yesterday);
+    assert!(crate::health::chain::unit(&node.own, node.own.kubelet()).is_none());
 }
