@@ -138,9 +138,14 @@ pub fn conntrack(site: &Site) {
 }
 
 pub fn rejoin_after_power_cut(site: &Site) {
+    // Files that were written just before the cut come back empty.
+    site.in_vm("cd /var/lib/kubelet; : >pki/kubelet-client-current.pem; : >cpu_manager_state; sync");
     site.cluster.host("w1").power_off();
+    site.wait_silent("w1");
     site.power_on("w1");
-    reset::restoring(site, || drop(site.rejoin("w1")));
+    reset::restoring(site, || {
+        site.rejoin("w1").says("node/w1 reset").says("node/w1 uncordoned");
+    });
 }
 
 /// The pods of a node with these settings end after some minutes.

@@ -76,7 +76,7 @@ impl Site {
         });
     }
 
-    fn wait_silent(&self, node: &str) {
+    pub fn wait_silent(&self, node: &str) {
         until("the end of the kubelet", || {
             condition(&self.node(node), "Ready") == Some("Unknown")
         });

@@ -169,3 +169,26 @@ fn ufw_is_named_only_after_a_loss_and_for_a_closed_port() {
         assert_only(&firewall::closed(&scene, &[]), None);
     }
 }
+
+#[test]
+fn a_table_of_conntrack_is_full_from_98_percent() {
+    for (count, most, wanted) in [
+        ("980", "1000", Some("its table of conntrack is full: 980 of 1000")),
+        ("979", "1000", None),
+        ("0", "0", None),
+        ("980", "", None),
+    ] {
+        let values = [("count", count), ("max", most)];
+        let host = HostFacts {
+            kernel: values
+                .map(|(name, value)| (format!("net/netfilter/nf_conntrack_{name}"), value.to_owned()))
+                .into(),
+            ..HostFacts::default()
+        };
+        let ((cluster, survey), local) = (flannel("vxlan", host), local("flannel.1", "10.244.2.0"));
+        assert_only(
+            &problems(&Scene::new(&cluster, &survey, [("n1", &local)].into_iter())),
+            wanted,
+        );
+    }
+}

@@ -120,8 +120,8 @@ fn main() {
     }
     println!("servers: Kubernetes v1.36.3, etcd, kwok with podPlayStageParallelism {KWOK_PARALLELISM}");
     println!();
-    println!("| scenario | tool | seconds | x drain | CPU s | CPU ms per pod | requests | peak MiB |");
-    println!("|---|---|---|---|---|---|---|---|");
+    println!("| scenario | tool | seconds | phases | x drain | CPU s | CPU ms per pod | requests | peak MiB |");
+    println!("|---|---|---|---|---|---|---|---|---|");
     let asked = std::env::var("UPKEEP_TIMES").ok().filter(|times| !times.is_empty());
     let asked: Option<usize> = asked.map(|times| times.parse().expect("UPKEEP_TIMES is a number"));
     let bench = |name: &str, load: Load, tools: &[Tool]| {
@@ -157,6 +157,7 @@ fn main() {
                 ),
                 _ => String::new(),
             };
+            let phases: String = phases(&taken);
             let result = taken.swap_remove(taken.len() / 2);
             if tool == Tool::Drain {
                 drain = Some(result.took);
@@ -165,7 +166,7 @@ fn main() {
                 format!("{:.1}", d.as_secs_f64() / result.took.as_secs_f64())
             });
             println!(
-                "| {} | {} | {:.2}{range} | {ratio} | {:.2} | {:.2} | {} | {:.1} |",
+                "| {} | {} | {:.2}{range} | {phases} | {ratio} | {:.2} | {:.2} | {} | {:.1} |",
                 load.title,
                 tool.title(),
                 result.took.as_secs_f64(),
@@ -220,6 +221,21 @@ fn main() {
     );
     println!();
     println!("fixed calculation after: {} ms", fixed_loop().as_millis());
+}
+
+/// The medians of the seconds before the first eviction, from there to the last one, and after that.
+fn phases(taken: &[Taken]) -> String {
+    let median = |phase: fn(&Taken) -> f64| {
+        let mut seconds: Vec<f64> = taken.iter().map(phase).collect();
+        seconds.sort_by(f64::total_cmp);
+        seconds[seconds.len() / 2]
+    };
+    format!(
+        "{:.3} + {:.3} + {:.3}",
+        median(|run| run.evictions[0]),
+        median(|run| run.evictions[1] - run.evictions[0]),
+        median(|run| run.took.as_secs_f64() - run.evictions[1])
+    )
 }
 
 /// The name in an argument, and the number of measurements if it has one: `110` or `110=15`.

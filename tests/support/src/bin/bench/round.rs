@@ -6,6 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use k8s_openapi::jiff::Timestamp;
 use serde_json::{Value, json};
 use testsupport::{Cluster, Node, Ns, Shape, wait_for};
 
@@ -50,6 +51,8 @@ pub struct Load {
 /// The measurements of a round.
 pub struct Taken {
     pub took: Duration,
+    /// When the server got the first and the last eviction, in seconds after the start of the tool.
+    pub evictions: [f64; 2],
     pub requests: Option<usize>,
     pub usage: Usage,
 }
@@ -109,7 +112,7 @@ impl<'a> Round<'a> {
     pub fn run(self, tool: Tool<'_>) -> Taken {
         wait_until_idle();
         let mark = self.cluster.audit().mark();
-        let began = Instant::now();
+        let (began, clock) = (Instant::now(), Timestamp::now());
         let usage = self.command(tool);
         let took = began.elapsed();
         let pods = self.namespace.pods();
@@ -122,9 +125,15 @@ impl<'a> Round<'a> {
             Tool::Floor => "none",
         };
         let requests = self.cluster.audit().count_since(mark, agent);
+        let all = self.cluster.audit().since(mark, "");
+        let evictions = all.iter().filter(|request| request.subresource == "eviction");
+        let times = evictions.filter_map(|request| request.received.parse::<Timestamp>().ok());
+        let evictions: [f64; 2] = [times.clone().min(), times.max()]
+            .map(|time| time.expect("an eviction").duration_since(clock).as_secs_f64());
         self.clean();
         Taken {
             took,
+            evictions,
             requests: (tool != Tool::Floor).then_some(requests),
             usage,
         }
