@@ -83,9 +83,23 @@ pub fn module(site: &Site) {
         "rm /etc/modules-load.d/k8s.conf; rmmod br_netfilter; echo 'install br_netfilter /bin/true' >/etc/modprobe.d/site.conf",
     );
     site.cause("", "the module br_netfilter is not loaded");
-    fix().says("C16 undone");
-    site.in_vm("! grep -r -e br_netfilter -e bridge-nf /etc/modules-load.d /etc/sysctl.d || exit 1; rm /etc/modprobe.d/site.conf");
+    fix().says("C16 failed").says("/etc/modprobe.d/site.conf:1:install");
+    site.in_vm("echo 'blacklist br-netfilter' >/etc/modprobe.d/site.conf");
+    fix().says("C16 failed").says("/etc/modprobe.d/site.conf:1:blacklist");
+
+    // The last step of each repair fails. Without this pod, the probe would start one, which turns forwarding on.
+    site.run_pod("w1");
+    site.in_vm(
+        "rm /etc/modprobe.d/site.conf; mv /etc/sysctl.d/k8s.conf /root; chattr +i /etc/sysctl.d; sysctl -w net.ipv4.ip_forward=0",
+    );
+    assert_eq!(fix().stdout.matches("C16 undone").count(), 2);
+    site.in_vm(
+        "! grep -r br_netfilter /etc/modules-load.d || exit 1; grep 0 /proc/sys/net/ipv4/ip_forward
+        chattr -i /etc/sysctl.d; mv /root/k8s.conf /etc/sysctl.d; sysctl -w net.ipv4.ip_forward=1; rmmod br_netfilter",
+    );
+
     fix().expect(0).says("C16 fixed");
+    site.admin("kubectl delete pod/lone");
     site.boot_vm();
     site.in_vm("grep 1 /proc/sys/net/bridge/bridge-nf-call-iptables");
 }

@@ -32,14 +32,16 @@ form_vm() {
 	host exec cp1 cat /etc/kubernetes/admin.conf >"$BED/admin.kubeconfig"
 	own_proxy_for_cp1
 	kubectl taint node cp1 node-role.kubernetes.io/control-plane-
-	# Flannel needs br_netfilter, and much less of the emulated processor than Calico.
-	sed 's|image: docker.io/.*|image: localhost/flannel_nft:1|; s/10.244/10.88/' \
+	# Flannel needs br_netfilter, and much less of the emulated processor than Calico. With its limit of a tenth
+	# of that processor, its start would take minutes.
+	sed 's|image: docker.io/.*|image: localhost/flannel_nft:1|; s/10.244/10.88/; /limits:/,+2d' \
 		"$(dirname "$(readlink -e "$BIN/flanneld")")/kube-flannel.yml" >"$BED/network.yaml"
 	cp "$here/networks/dns.yaml" "$BED/"
 	kubectl create -f "$BED/network.yaml" -f "$BED/dns.yaml"
 	kubectl -n kube-system rollout status --timeout=2m deployment/coredns
 	say "kubeadm join on w1"
 	join_config w1 | kubeadm_on w1 join
+	kubectl wait --for=create --timeout=3m node/w1
 	kubectl wait --for=condition=Ready --timeout=3m node/w1
 	until host exec w1 ipvsadm -Sn | grep -q 10.96.0.10; do sleep 1; done
 }

@@ -18,7 +18,11 @@ fn calls(step: &KernelStep) -> (Call, Option<Call>) {
     let call = |words: &[&str]| Call::from_iter(words.iter().copied().map(str::to_owned));
     match step {
         KernelStep::Load(module) => (call(&["load", module]), None),
-        KernelStep::Set { name, old, new } => (call(&["set_value", name, new]), Some(call(&["set_value", name, old]))),
+        // A setting that comes with its module has no earlier value.
+        KernelStep::Set { name, old, new } => (
+            call(&["set_value", name, new]),
+            (old != new).then(|| call(&["set_value", name, old])),
+        ),
         KernelStep::Edit { file, line, old, new } => {
             let line: String = line.to_string();
             (
