@@ -78,9 +78,19 @@ ask_certificates() {
 	[ ! -f "$1" ] || { text=$(head -c 65536 -- "$1") && printf '%s\n' "$text" | sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'; }
 }
 
+file_system_errors='EXT4-fs error|Remounting filesystem read-only|XFS .*Shutting down|BTRFS.*forced readonly'
+
+# After an error, ext4 of current kernels takes no writes, but stays mounted as `rw`. Only after such an error, this tries a file.
+is_writable() { # path, its mount point
+	[ -w "$1" ] || return 1
+	dmesg 2>/dev/null | grep -qE "$file_system_errors" || return 0
+	if tried=$(mktemp -p "$2" .kubectl-upkeep.XXXXXX 2>&1); then rm -f -- "$tried"; fi
+	case $tried in *': Read-only file system' | *': Input/output error') return 1 ;; esac
+}
+
 ask_disk() {
 	[ -e "$1" ] || return 0
-	mount=$(stat -Lc %m -- "$1") && sizes=$(stat -fc '%S %b %a %c %d' -- "$1") && echo "$sizes $([ -w "$1" ] && echo rw || echo ro) $mount"
+	mount=$(stat -Lc %m -- "$1") && sizes=$(stat -fc '%S %b %a %c %d' -- "$1") && echo "$sizes $(is_writable "$1" "$mount" && echo rw || echo ro) $mount"
 }
 
 ask_largest() { within 2 stdbuf -oL find "$1" -xdev -name "*$newline*" -prune -o -type f -size +8M -printf '%k %p\n' | sort -rn | head -n 2; }
@@ -110,8 +120,7 @@ latest_log() {
 # What the kernel has logged about disks, memory and conntrack in this boot. Its buffer needs no disk, and its times no clock.
 ask_dmesg() {
 	text=$(dmesg) || return
-	for words in 'EXT4-fs error|Remounting filesystem read-only|XFS .*Shutting down|BTRFS.*forced readonly' 'I/O error, dev' \
-		'Out of memory: Kill' 'nf_conntrack: table full'; do
+	for words in "$file_system_errors" 'I/O error, dev' 'Out of memory: Kill' 'nf_conntrack: table full'; do
 		printf '%s\n' "$text" | grep -E "$words" | tail -n 3 | cut -c 1-300
 	done
 }
