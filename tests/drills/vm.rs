@@ -128,13 +128,11 @@ pub fn memory(site: &Site) {
     site.in_vm(LEAK);
     site.admin("kubectl wait --for=condition=MemoryPressure --timeout=170s node/w1");
     follow_cause(site, "of memory are available", "perl in leak.service");
-    // The kernel ends this one itself.
-    site.in_vm(r#"! choom -n 1000 -- perl -e 'push @kept, "x" x 4e6 while 1'; systemctl reset-failed"#);
+    // The kernel ends this one itself. systemd then stops its unit, so that must not be the unit of SSH.
+    site.in_vm(r#"! systemd-run --wait --collect -p OOMScoreAdjust=1000 perl -e 'push @kept, "x" x 4e6 while 1'"#);
     let ran: Ran = repair(site).expect(4);
     ran.says("its memory had run out").says("Out of memory: Killed process");
     let wait: String = ran.hint("kubectl wait");
-    site.try_admin(&format!("timeout 170 {wait}"));
-    site.try_admin(&format!("timeout 170 {wait}"));
     site.admin(&format!(
         "{wait}; kubectl delete pods -A --field-selector=status.phase=Failed"
     ));

@@ -43,7 +43,8 @@ pub fn assert_reset(site: &Site, node: &str) {
 pub fn restoring(site: &Site, work: impl FnOnce()) {
     site.admin("kubectl label node/w1 node-role.kubernetes.io/db=; kubectl taint node w1 db=only:PreferNoSchedule");
     let settings: &str = "grep -oE -e '--[^ \"]+' /var/lib/kubelet/kubeadm-flags.env | sort";
-    let before: String = site.sh("w1", settings);
+    let tokens: &str = "kubectl -n kube-system get secrets --field-selector=type=bootstrap.kubernetes.io/token -o name";
+    let (before, earlier_tokens): (String, String) = (site.sh("w1", settings), site.admin(tokens));
     work();
     let node = site.node("w1");
     assert_eq!(node["metadata"]["labels"]["node-role.kubernetes.io/db"], "");
@@ -54,9 +55,8 @@ pub fn restoring(site: &Site, work: impl FnOnce()) {
             .contains(&json!({"key": "db", "value": "only", "effect": "PreferNoSchedule"}))
     );
     assert_eq!(site.sh("w1", settings), before);
-    let tokens: String =
-        site.admin("kubectl -n kube-system get secrets --field-selector=type=bootstrap.kubernetes.io/token -o name");
-    assert_eq!(tokens.lines().count(), 2, "only those of kubeadm init");
+    let left: String = site.admin(tokens);
+    assert!(left.lines().all(|token| earlier_tokens.contains(token)), "{left}");
     site.admin("kubectl label node/w1 node-role.kubernetes.io/db-; kubectl taint node w1 db-");
 }
 

@@ -7,9 +7,12 @@ serve_time() {
 		"pidfile $BED/chrony.pid" >"$BED/logs/chrony.log" 2>&1 &
 }
 
-# Swap stops the kubelet, a lack of memory evicts pods, and kube-proxy uses IPVS.
+# Swap stops the kubelet, a lack of memory evicts pods, and kube-proxy uses IPVS. The kubelet evicts nothing unless it
+# measures its disk.
 with_real_kernel() {
-	sed '/^failSwapOn/d; s/^evictionHard: {/&memory.available: 100Mi, /; s/^mode: iptables/mode: ipvs/; /^conntrack:/d'
+	sed '/^failSwapOn/d; /^localStorageCapacityIsolation/d
+		s/^evictionHard: {/evictionPressureTransitionPeriod: 2m\n&memory.available: 350Mi, /
+		s/^mode: iptables/mode: ipvs/; /^conntrack:/d'
 }
 
 # cp1 shares the kernel of this machine, so it gets a second kube-proxy with iptables.
@@ -26,7 +29,7 @@ form_vm() {
 	local name
 	serve_time
 	for name in $HOSTS; do host exec "$name" ctr -n k8s.io images import - <"$BIN/flannel_nft.tar"; done
-	host exec cp1 sh -c 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false >/etc/default/kubelet'
+	host exec cp1 sh -c 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false --local-storage-capacity-isolation=false >/etc/default/kubelet'
 	say "kubeadm init"
 	init_config | with_real_kernel | kubeadm_on cp1 init --skip-phases=addon/coredns
 	host exec cp1 cat /etc/kubernetes/admin.conf >"$BED/admin.kubeconfig"
