@@ -102,6 +102,8 @@ pub fn module(site: &Site) {
     site.admin("kubectl delete pod/lone");
     site.boot_vm();
     site.in_vm("grep 1 /proc/sys/net/bridge/bridge-nf-call-iptables");
+    // Flannel needs more of the time after a boot than the judge has.
+    site.holds("nodes pods");
 }
 
 pub fn clock(site: &Site) {
