@@ -165,6 +165,8 @@ pub fn rejoin_after_power_cut(site: &Site) {
 /// The pods of a node with these settings end after some minutes.
 pub fn cgroup_driver(site: &Site) {
     site.spend("");
+    // The change of containerd copies each image, which takes a minute for each 100 MB.
+    site.in_vm("ctr -n k8s.io images list -q | grep -E 'calico|etcd|api|controller|scheduler' | xargs -r ctr -n k8s.io images rm");
     site.differ(&["containerd-1"]);
     site.in_vm("sed -i /SystemdCgroup/d /etc/containerd/config.toml");
     site.boot_vm();
