@@ -168,7 +168,7 @@ pub fn cgroup_driver(site: &Site) {
     // The change of containerd copies each image, which takes a minute for each 100 MB.
     site.in_vm("ctr -n k8s.io images list -q | grep -E 'calico|etcd|api|controller|scheduler' | xargs -r ctr -n k8s.io images rm");
     site.differ(&["containerd-1"]);
-    site.in_vm("sed -i /SystemdCgroup/d /etc/containerd/config.toml");
+    site.in_vm("sed -i /SystemdCgroup/s/true/false/ /etc/containerd/config.toml");
     site.boot_vm();
     follow_cause(site, "that of containerd is cgroupfs", "SystemdCgroup");
     repair(site).expect(0);
