@@ -175,12 +175,18 @@ pub fn cgroup_driver(site: &Site) {
 }
 
 pub fn reset(site: &Site) {
+    let left = || site.in_vm("ipvsadm -Sn; ipset list -n; ls /sys/class/net | grep ipvs || :");
     site.spend("w1");
-    site.in_vm("ipvsadm -A -t 192.0.2.7:80");
-    site.incident("evacuate NODE --reset --sudo", "w1 --yes").expect(0);
+    site.incident("evacuate NODE --reset --sudo", "w1 --yes --ssh-host=w1=10.77.0.21")
+        .expect(0);
     reset::assert_reset(site, "w1");
-    assert_eq!(
-        site.in_vm("ipvsadm -Sn; ipset list -n; ls /sys/class/net | grep ipvs || :"),
-        "-A -t 192.0.2.7:80 -s wlc\n"
+    assert_eq!(left(), "");
+
+    // A running kube-proxy deletes the services of other programs itself.
+    site.in_vm(
+        "ip link add kube-ipvs0 type dummy; ip addr add 10.96.0.1/32 dev kube-ipvs0
+        ipvsadm -A -t 10.96.0.1:443 -s rr; ipvsadm -A -t 192.0.2.7:80",
     );
+    site.evacuate("w1 --reset --yes --ssh-host=w1=10.77.0.21").expect(0);
+    assert_eq!(left(), "-A -t 192.0.2.7:80 -s wlc\n");
 }
