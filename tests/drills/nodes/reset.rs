@@ -55,8 +55,7 @@ pub fn restoring(site: &Site, work: impl FnOnce()) {
             .contains(&json!({"key": "db", "value": "only", "effect": "PreferNoSchedule"}))
     );
     assert_eq!(site.sh("w1", settings), before);
-    let left: String = site.admin(tokens);
-    assert!(left.lines().all(|token| earlier_tokens.contains(token)), "{left}");
+    assert_eq!(site.admin(tokens), earlier_tokens, "only those of kubeadm init");
     site.admin("kubectl label node/w1 node-role.kubernetes.io/db-; kubectl taint node w1 db-");
 }
 
