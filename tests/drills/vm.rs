@@ -82,10 +82,9 @@ pub fn module(site: &Site) {
     site.in_vm(
         "rm /etc/modules-load.d/k8s.conf; rmmod br_netfilter; echo 'install br_netfilter /bin/true' >/etc/modprobe.d/site.conf",
     );
-    site.cause("", "the module br_netfilter is not loaded");
-    fix().says("C16 failed").says("/etc/modprobe.d/site.conf:1:install");
-    site.in_vm("echo 'blacklist br-netfilter' >/etc/modprobe.d/site.conf");
-    fix().says("C16 failed").says("/etc/modprobe.d/site.conf:1:blacklist");
+    fix().expect(1).says_nothing_of("Repairs:");
+    site.follow(&site.cause("", "/etc/modprobe.d/site.conf:1 keeps it from loading"));
+    site.in_vm("rmmod br_netfilter; rm /etc/modules-load.d/pod-network.conf");
 
     // The last step of each repair fails. Without this pod, the probe would start one, which turns forwarding on.
     site.run_pod("w1");

@@ -28,6 +28,13 @@ pub fn kernel(site: &Site) {
     site.show("doctor", "cni-purge doctor --probe --sudo").expect(1);
     let dns: String = site.dns_node();
     site.sh(&dns, UNLOAD);
+    site.sh(
+        &dns,
+        "mkdir -p /etc/modprobe.d; echo blacklist br-netfilter >/etc/modprobe.d/site.conf",
+    );
+    site.purge("doctor --only=C16")
+        .says("/etc/modprobe.d/site.conf:1 keeps it from loading");
+    site.sh(&dns, "rm /etc/modprobe.d/site.conf");
     site.fix("C16");
     lasts();
     site.sh(

@@ -7,7 +7,10 @@ use upkeep::{
     health::methods::{full_table, on_node},
 };
 
-use super::{Node, Scene};
+use super::{
+    Node, Scene,
+    modprobe::{Ban, bans},
+};
 use crate::{
     decide::doctor::KernelSetting,
     diagnosis::Problem,
@@ -93,11 +96,24 @@ fn corrected(mut problem: Problem, host: &HostFacts, name: &str, right: &str, mu
             text: format!("{}={right}", dotted(name)),
         });
     }
-    let hint: String = on_node(
-        &problem.node,
-        &Vec::from_iter(steps.iter().map(KernelStep::command)).join(" && "),
-    );
-    problem.hint(hint).repaired_by(Some(Remedy::Kernel(steps)))
+    advised(problem, host, steps)
+}
+
+/// Somebody has forbidden a module on purpose, so only a person lifts that.
+fn advised(mut problem: Problem, host: &HostFacts, steps: Vec<KernelStep>) -> Problem {
+    let bans: Vec<Ban<'_>> = match steps.first() {
+        Some(KernelStep::Load(module)) => bans(host, module),
+        _ => Vec::new(),
+    };
+    problem.details.splice(..0, bans.iter().map(Ban::text));
+    let commands = bans
+        .iter()
+        .map(Ban::command)
+        .chain(steps.iter().map(KernelStep::command));
+    let hint: String = on_node(&problem.node, &Vec::from_iter(commands).join(" && "));
+    problem
+        .hint(hint)
+        .repaired_by(bans.is_empty().then_some(Remedy::Kernel(steps)))
 }
 
 pub fn settings(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {

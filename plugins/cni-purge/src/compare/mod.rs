@@ -14,6 +14,7 @@ mod gaps;
 mod interface;
 mod kernel;
 pub mod leads;
+mod modprobe;
 mod pods;
 mod routes;
 mod rules;

@@ -23,6 +23,8 @@ pub struct HostFacts {
     pub kernel: BTreeMap<String, String>,
     /// The paths and the contents. A file hides the later ones with its name.
     pub sysctl_files: Vec<(String, String)>,
+    /// The same for `modprobe.d`.
+    pub modprobe_files: Vec<(String, String)>,
     /// Those of the tunnels, by `NAME/address`.
     pub macs: BTreeMap<String, String>,
     /// The MAC address of each permanent neighbour.
@@ -133,6 +135,7 @@ impl HostFacts {
             match section.kind.as_str() {
                 "kernel" => facts.kernel = pairs(&text, ':'),
                 "sysctl" => facts.sysctl_files.push((section.name, text)),
+                "modprobe" => facts.modprobe_files.push((section.name, text)),
                 "macs" => facts.macs = pairs(&text, ':'),
                 "neighbours" => facts.neighbours = Some(by_first_word(&text, "lladdr")),
                 "fdb" => facts.fdb = Some(by_first_word(&text, "dst")),

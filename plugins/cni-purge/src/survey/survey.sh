@@ -18,6 +18,9 @@ kernel() (
 		if [ -L "$file" ] && [ "$file" -ef /etc/sysctl.conf ] && [ ! -L /etc/sysctl.conf ]; then continue; fi
 		[ ! -e "$file" ] || section sysctl "$file" "$(cat "$file")"
 	done
+	for file in /etc/modprobe.d/*.conf /run/modprobe.d/*.conf /usr/local/lib/modprobe.d/*.conf /lib/modprobe.d/*.conf; do
+		[ ! -e "$file" ] || section modprobe "$file" "$(cat "$file")"
+	done
 )
 
 tunnels() {
