@@ -148,6 +148,10 @@ pub fn addresses(site: &Site) {
         "mv -T /opt/drill/data /var/lib/etcd; tar -C /etc/kubernetes -xf /opt/drill/original",
     );
     recover(site);
+    // BIRD loses its neighbours when an interface gets a second address of the same subnet.
+    if !site.is_old {
+        site.restart_pods(site.agent(), Some("cp1"));
+    }
 }
 
 pub fn lost_label(site: &Site) {

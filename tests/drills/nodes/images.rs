@@ -108,11 +108,11 @@ pub fn interrupted(site: &Site) {
     site.sh("w1", "rm /usr/local/bin/crictl");
 }
 
-/// Gives containerd a small disk of its own. The layers that containers use stay where they are.
+/// Gives containerd a small disk of its own. The layers of containers, and what earlier repairs have set aside, stay.
 const SMALL_DISK: &str = "systemctl stop $unit; layers=io.containerd.snapshotter.v1.overlayfs
 mkdir -p /srv/disk; mount --bind $data /srv/disk; mount --make-private /srv/disk
 mount -t tmpfs -o size=1g none $data; cd $data
-tar -cC /srv/disk --exclude=$layers . | tar -x; mkdir $layers; mount --bind /srv/disk/$layers $layers; systemctl start $unit";
+tar -cC /srv/disk --exclude=$layers --exclude='damaged.*' . | tar -x; mkdir $layers; mount --bind /srv/disk/$layers $layers; systemctl start $unit";
 const LARGE_DISK: &str =
     "systemctl stop $unit; cp -a $data/*.bolt /srv/disk; umount -l $data /srv/disk; systemctl start $unit";
 
