@@ -160,6 +160,7 @@ pub static DRILLS: &[Drill] = &[
     drill("lost-machines", "new-three", etcd::restore::lost_machines),
     drill("hand-settings", "three", nodes::history::rejoin),
     drill("hand-files", "three", nodes::kept::control_plane),
+    drill("upgrade-member", "new-three", upgrade::member).needs("previous"),
     drill("hand-manifests", "old-single", etcd::control_plane::history),
     drill("to-cilium", CALICO, network::cilium::moves).needs("cilium"),
     drill("guard", "new-three", guard::every_command).needs("cilium"),

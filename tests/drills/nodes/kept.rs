@@ -20,7 +20,8 @@ sed -i 's| path: /var/lib/etcd| path: /srv/etcd # moved|' /etc/kubernetes/manife
 const STATE: &str = "md5sum /var/lib/kubelet/pki/kubelet.* $pki/server.pem /var/lib/etcd/member/data
 openssl x509 -in $pki/../apiserver.crt -noout -checkhost by-hand.example; grep -c mirror /var/lib/kubelet/kubeadm-flags.env || :";
 
-pub fn control_plane(site: &Site) {
+/// Deletes the Node cp3, and asserts that the work returns it with all that was set by hand.
+pub fn deleted_with_own_files(site: &Site, work: impl FnOnce()) {
     site.spend("");
     if site.is_old {
         site.sh("cp3", PAUSE);
@@ -28,22 +29,26 @@ pub fn control_plane(site: &Site) {
     site.sh("cp3", &format!("{FILES}\n{MOVE_DATA}"));
     let before: String = site.sh("cp3", STATE);
     site.admin("kubectl delete node cp3");
+    work();
+    assert_eq!(site.sh("cp3", STATE), before);
+    site.sh("cp3", "cd /srv/etcd/member; test -e snap/db; test ! -e old");
+}
 
+pub fn control_plane(site: &Site) {
     let firewall = |verb: &str| {
         site.sh(
             "cp3",
             &format!("iptables -w {verb} OUTPUT -d 10.77.0.1 -p tcp --dport 6443 -j REJECT"),
         )
     };
-    firewall("-I");
-    site.run(&site.rejoin_line("cp3"))
-        .expect(3)
-        .says("kubeadm join would not reach https://10.77.0.1:6443");
-    firewall("-D");
-
-    site.rejoin("cp3");
-    assert_eq!(site.sh("cp3", STATE), before);
-    site.sh("cp3", "cd /srv/etcd/member; test -e snap/db; test ! -e old");
+    deleted_with_own_files(site, || {
+        firewall("-I");
+        site.run(&site.rejoin_line("cp3"))
+            .expect(3)
+            .says("kubeadm join would not reach https://10.77.0.1:6443");
+        firewall("-D");
+        site.rejoin("cp3");
+    });
 }
 
 /// The only iptables of RHEL 8 is that for nftables, under the plain names. Calico leaves empty legacy tables.

@@ -223,8 +223,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_paths_of_format_4_open_whole() {
-        let stored: Vec<u8> = std::fs::read("../../tests/stored/format-4/move.json").unwrap();
+    fn released_paths_open_whole() {
+        assert_opens("format-4");
+        assert_opens("format-5");
+    }
+
+    fn assert_opens(format: &str) {
+        let stored: Vec<u8> = std::fs::read(format!("../../tests/stored/{format}/move.json")).unwrap();
         let stored: Value = serde_json::from_slice(&stored).unwrap();
         let saved: &str = stored["items"][0]["metadata"]["annotations"][BEFORE].as_str().unwrap();
         let paths: Paths = serde_json::from_str(saved).unwrap();

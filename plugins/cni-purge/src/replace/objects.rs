@@ -75,6 +75,7 @@ mod tests {
     fn released_moves_have_the_same_marks() {
         assert_same_marks("format-3");
         assert_same_marks("format-4");
+        assert_same_marks("format-5");
     }
 
     fn assert_same_marks(format: &str) {

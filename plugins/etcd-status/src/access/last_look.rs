@@ -69,8 +69,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_nodes_of_format_4_open_whole() {
-        let text: String = std::fs::read_to_string("../../tests/stored/format-4/nodes.jsonl").unwrap();
+    fn released_nodes_open_whole() {
+        assert_opens("format-4");
+        assert_opens("format-5");
+    }
+
+    fn assert_opens(format: &str) {
+        let text: String = std::fs::read_to_string(format!("../../tests/stored/{format}/nodes.jsonl")).unwrap();
         let stored: serde_json::Value = text.lines().last().unwrap().parse().unwrap();
         let look: LastLook = latest(&text, stored["server"].as_str().unwrap()).unwrap();
         assert!(!look.machine_ids.is_empty());

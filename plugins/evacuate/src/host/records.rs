@@ -108,16 +108,20 @@ mod tests {
     fn released_reboots_open_whole_for_a_day() {
         assert_opens("format-3");
         assert_opens("format-4");
+        let open: Reboot = assert_opens("format-5");
+        assert!(open.dormant.contains("backup.service"), "v3.dormant");
+        assert!(!open.proofs.is_empty(), "v3.proofs");
     }
 
-    fn assert_opens(format: &str) {
+    /// Returns the record of the node that is not done.
+    fn assert_opens(format: &str) -> Reboot {
         let stored: Vec<u8> = std::fs::read(format!("../../tests/stored/{format}/reboots.json")).unwrap();
         let lease: Lease = serde_json::from_slice(&stored).unwrap();
         let began: Timestamp = lease.creation_timestamp().unwrap().0;
         let records: BTreeMap<String, Reboot> = current(&lease, began).unwrap();
         assert_eq!(records.len(), 2);
         assert_eq!(records.values().filter(|record| record.is_done).count(), 1);
-        for (uid, record) in records {
+        for (uid, record) in &records {
             let mut stored: Value = lease.annotations()[&format!("{PREFIX}{uid}")].parse().unwrap();
             stored
                 .as_object_mut()
@@ -127,5 +131,6 @@ mod tests {
             assert_eq!(json!(record), stored);
         }
         assert!(current(&lease, began + KEPT * 2).is_none());
+        records.into_values().find(|record| !record.is_done).unwrap()
     }
 }

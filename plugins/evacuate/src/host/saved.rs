@@ -168,21 +168,42 @@ mod tests {
     fn released_machines_and_their_stages_open_whole() {
         assert_opens("format-3", 1);
         assert_opens("format-4", 2);
+        assert_opens("format-5", 2);
+    }
+
+    #[test]
+    fn a_member_of_format_5_has_its_folder_and_its_names() {
+        let saved: Saved = opened(&sample("format-5", "member.json"));
+        assert_eq!(saved.etcd_folder.as_deref(), Some("/srv/etcd"), "v3.etcdFolder");
+        let names: String = json!(saved)["v3.certificateNames"].to_string();
+        assert!(names.contains("by-hand.example"), "{names}");
+    }
+
+    #[test]
+    fn the_mark_of_carried_files_keeps_its_path() {
+        let line: String = format!("\ncarried={}", sample("format-5", "carried"));
+        assert!(include_str!("machine/main.sh").contains(&line), "{line}");
+    }
+
+    fn sample(format: &str, name: &str) -> String {
+        fs::read_to_string(format!("../../tests/stored/{format}/{name}")).unwrap()
+    }
+
+    /// Asserts that no key is lost.
+    fn opened(stored: &str) -> Saved {
+        let folder = tempfile::tempdir().unwrap();
+        fs::create_dir(folder.path().join("machines")).unwrap();
+        fs::write(folder.path().join("machines/w1.json"), stored).unwrap();
+        let saved: Saved = read(folder.path(), "w1").unwrap().unwrap();
+        for (key, value) in stored.parse::<Value>().unwrap().as_object().unwrap() {
+            assert_eq!(json!(saved)[key], *value, "{key}");
+        }
+        saved
     }
 
     fn assert_opens(format: &str, version: u32) {
-        let sample = |name: &str| fs::read_to_string(format!("../../tests/stored/{format}/{name}")).unwrap();
-        let folder = tempfile::tempdir().unwrap();
-        fs::create_dir(folder.path().join("machines")).unwrap();
-        fs::write(folder.path().join("machines/w1.json"), sample("machine.json")).unwrap();
-        let saved: Value = json!(read(folder.path(), "w1").unwrap().unwrap());
-        let stored: Value = sample("machine.json").parse().unwrap();
-        assert_eq!(stored["version"], version);
-        for (key, value) in stored.as_object().unwrap() {
-            assert_eq!(saved[key], *value, "{key}");
-        }
-
-        let stage: String = sample("stage").trim_end().to_owned();
+        assert_eq!(opened(&sample(format, "machine.json")).version, version);
+        let stage: String = sample(format, "stage").trim_end().to_owned();
         let output: String = format!("stage {} \n{stage}\n", stage.len());
         assert_eq!(machine::parse::machine(output.as_bytes()).stage, Stage::Changed);
     }

@@ -139,6 +139,19 @@ fn a_users_own_entries_win() {
 }
 
 /// The attacher has a finalizer of the same name on two kinds.
+/// `explain -o yaml` has written them.
+#[test]
+fn the_files_of_format_6_open_whole() {
+    for key in ["dependents", "patches"] {
+        let file: String = format!("../../tests/stored/format-6/{key}.yaml");
+        let stored: serde_json::Value = serde_yaml::from_str(&std::fs::read_to_string(&file).unwrap()).unwrap();
+        let knowledge: Knowledge = built_in().with_file(Path::new(&file)).unwrap();
+        let own: &Entry = knowledge.all_of(stored["finalizer"].as_str().unwrap())[0];
+        assert_eq!(serde_json::json!(own), stored["entries"][0]);
+        assert!(stored["entries"][0].get(key).is_some(), "{key}");
+    }
+}
+
 #[test]
 fn all_entries_of_a_name() {
     let knowledge = built_in();
