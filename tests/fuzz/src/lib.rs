@@ -26,11 +26,15 @@ mod checks {
     pub const PROBED: [&str; 4] = [""; 4];
 }
 
-use std::time::Duration;
+use std::{
+    net::{IpAddr, SocketAddr},
+    time::Duration,
+};
 
 use kubectl_finalize::rewrite_plan;
 use rustls::pki_types::UnixTime;
 use upkeep::{
+    firewall::{Block, Connection, End, Firewall},
     health::{Diagnosis, Reading, View},
     tls::{self, Shown, Trust},
 };
@@ -52,6 +56,7 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
         "machine" => |input: &[u8]| evacuate::parse_machine(&hosts::framed(input)),
         "control-plane" => |input: &[u8]| etcd_status::parse_machine(&hosts::framed(input)),
         "probe" => probed,
+        "firewall" => firewall,
         "health" => health,
         "metrics" => metrics,
         "certificates" => certificates,
@@ -62,9 +67,31 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
 
 fn probed(input: &[u8]) -> bool {
     let output: Vec<u8> = hosts::framed(input);
-    survey::HostFacts::parse(&output);
+    let host = survey::HostFacts::parse(&output);
+    for rules in [host.ipvs, host.nftables] {
+        rules.targets(SocketAddr::from(([10, 96, 0, 1], 443)), "tcp");
+    }
     let node = probe::parse::node("w1", &output, &probe::facts::Targets::default());
     !probe::parse::filters(&output).drops.is_empty() && !node.stack.routes.is_empty()
+}
+
+fn firewall(input: &[u8]) -> bool {
+    let (mut firewall, text) = (Firewall::default(), String::from_utf8_lossy(input));
+    firewall.add_iptables("iptables", &text);
+    firewall.add_nftables(&text);
+    let address = |last: u8| Some(IpAddr::from([10, 0, 0, last]));
+    let bgp = Connection::new("tcp", address(2), address(1), 179);
+    let blocks: Vec<Block> = [End::Client, End::Server]
+        .into_iter()
+        .flat_map(|end| firewall.blocks(&bgp, end, Some("eth0")))
+        .collect();
+    for block in &blocks {
+        assert!(
+            !block.command.contains([';', '|', '&', '$', '`', '<', '>', '\'', '\n']),
+            "a rule adds to a command: {block:?}"
+        );
+    }
+    !blocks.is_empty()
 }
 
 /// The readings of a node and of others, as `-v=10` prints them.
