@@ -9,6 +9,7 @@ use super::{
     chain::is_in_loop,
     parts::{KUBELET, Part},
     reading::seconds,
+    system::Unit,
 };
 use crate::installer::Bundle;
 
@@ -29,6 +30,9 @@ const FAILURES: [&str; 10] = [
     "not defined",
     "no such",
 ];
+
+/// The line of systemd about a refused start. Older releases begin it in lower case.
+const START_LIMIT: &str = "request repeated too quickly";
 
 /// Parts of the lines with which a bundle ends.
 const ENDINGS: [&str; 3] = ["level=fatal", "Shutdown request received", "panic: "];
@@ -55,6 +59,7 @@ pub(super) fn last_change(own: &Reading, part: Part) -> i64 {
 
 pub(super) fn last_start(own: &Reading, part: Part) -> Option<i64> {
     match part {
+        Part::Unit(name) if is_at_start_limit(own, name) => own.unit(name)?.executed(),
         Part::Unit(name) => own.unit(name)?.started(),
         Part::Pod(name) => Some(
             entry(own.ask("log", name)?.lines().nth(1)?)
@@ -64,6 +69,14 @@ pub(super) fn last_start(own: &Reading, part: Part) -> Option<i64> {
                 .as_second(),
         ),
     }
+}
+
+/// systemd has refused the last try, because too many have failed. So the error is that of the try before it.
+fn is_at_start_limit(own: &Reading, name: &str) -> bool {
+    let tried: Option<i64> = own.unit(name).filter(|unit| unit.has_failed()).and_then(Unit::started);
+    let text: Option<&str> = tried.and_then(|since| own.ask("journal", &format!("{name} {since}")));
+    text.and_then(|text| text.rsplit_once(START_LIMIT))
+        .is_some_and(|(_, rest)| !rest.contains("\nStart"))
 }
 
 /// When the log of a static pod has ended.
@@ -140,7 +153,10 @@ pub(super) fn failed_sandbox(own: &Reading, since: i64) -> Option<String> {
 /// The errors of the last start. The one before it can have ended within the same second.
 fn journal<'a>(own: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item = String> + use<'a> {
     let text: &str = own.ask("journal", &format!("{unit} {since}")).unwrap_or_default();
-    errors_in(text.rsplit_once("\nStopped ").map_or(text, |(_, rest)| rest))
+    let is_refused = |rest: &&str| rest.lines().nth(1).is_some_and(|line| line.contains(START_LIMIT));
+    let mut after_stops = text.rmatch_indices("\nStopped ").map(|(at, _)| &text[at + 1..]);
+    let last: Option<&str> = after_stops.find(|rest| !is_refused(rest));
+    errors_in(last.unwrap_or(text))
 }
 
 fn errors_in(journal: &str) -> impl Iterator<Item = String> {

@@ -40,7 +40,8 @@ ask_real() { readlink -m -- "$1"; }
 
 ask_unit() {
 	systemctl show -p LoadState -p ActiveState -p SubState -p UnitFileState -p WantedBy -p RequiredBy -p BoundBy -p Result \
-		-p MainPID -p NRestarts -p ExecMainStatus -p ConditionTimestamp -p FragmentPath -p DropInPaths "$1"
+		-p MainPID -p NRestarts -p ExecMainStatus -p ConditionTimestamp -p ExecMainStartTimestamp \
+		-p FragmentPath -p DropInPaths "$1"
 }
 
 # Pods can run programs with the same names, but in other networks. The kernel keeps 15 characters of a name.

@@ -85,9 +85,23 @@ impl<'a> Unit<'a> {
         self.get("ActiveState") == "active"
     }
 
-    /// When systemd last tried to start it: `Thu 2026-12-31 20:54:28 UTC`.
+    pub fn has_failed(self) -> bool {
+        self.get("ActiveState") == "failed"
+    }
+
+    /// When systemd last tried to start it.
     pub fn started(self) -> Option<i64> {
-        let (_, time) = self.get("ConditionTimestamp").split_once(' ')?;
+        self.time("ConditionTimestamp")
+    }
+
+    /// When its program last started.
+    pub fn executed(self) -> Option<i64> {
+        self.time("ExecMainStartTimestamp")
+    }
+
+    /// `Thu 2026-12-31 20:54:28 UTC`
+    fn time(self, key: &str) -> Option<i64> {
+        let (_, time) = self.get(key).split_once(' ')?;
         Some(time.replace(" UTC", "Z").parse::<Timestamp>().ok()?.as_second())
     }
 }

@@ -141,6 +141,32 @@ fn an_error_names_its_setting_until_the_file_changes() {
 }
 
 #[test]
+fn a_unit_at_its_start_limit_keeps_the_error_of_its_last_start() {
+    const REFUSAL: &str = "kubelet.service: Scheduled restart job, restart counter is at 3.\n\
+        Stopped kubelet.service.\nkubelet.service: Start request repeated too quickly.\nFailed to start kubelet.service.";
+    const JOURNAL: &str = "journal kubelet 1798756551";
+    for pause in [0, 2] {
+        let crashed = Recorded::open("invalid-setting");
+        let log: String = format!("{}\n{REFUSAL}", crashed.own.answers[JOURNAL]);
+        let times: String = format!(
+            ":{} UTC\nExecMainStartTimestamp=Thu 2026-12-31 22:35:51 UTC",
+            51 + pause
+        );
+        let fault: Fault = crashed
+            .replace(
+                "unit kubelet",
+                "activating\nSubState=auto-restart",
+                "failed\nSubState=failed",
+            )
+            .replace("unit kubelet", ":51 UTC", &times)
+            .set(&format!("journal kubelet {}", 1_798_756_551 + pause), REFUSAL)
+            .set(JOURNAL, &log)
+            .fault();
+        assert!(fault.hint.contains("|mode: Webhok|mode: Webhook|"), "{fault:?}");
+    }
+}
+
+#[test]
 fn a_name_that_is_ignored_gets_its_line_and_its_edit() {
     let unit: &str = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
     for (file, right, wrong) in [

@@ -169,7 +169,10 @@ pub fn empty_configuration(site: &Site) {
     for write in [":", "echo"] {
         site.sh(
             "w1",
-            &format!("{write} >/etc/docker/daemon.json; systemctl restart docker || :"),
+            &format!(
+                "{write} >/etc/docker/daemon.json; systemctl restart docker || :
+                until journalctl -n 4 -u docker | grep 'too quickly'; do sleep 0.2; done"
+            ),
         );
         site.admin(&explains(site, "/etc/docker/daemon.json is empty").hint("f=$(mktemp)"));
         site.evacuate("w1 --repair --yes").expect(0);
