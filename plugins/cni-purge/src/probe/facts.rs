@@ -133,7 +133,14 @@ pub struct Filters {
     /// Nothing if it is unread.
     pub ipvs: Option<Rules>,
     /// The programs that have not shown all their rules.
-    pub failed: BTreeSet<String>,
+    pub failed: BTreeMap<String, Lack>,
+}
+
+/// Why a program has not shown all its rules.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Lack {
+    NotInstalled,
+    Incomplete,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

@@ -6,7 +6,7 @@ use upkeep::{finding::Level, ui::list};
 
 use super::{
     causes::Network,
-    facts::{Kind, Packet},
+    facts::{Kind, Lack, Packet},
     report::{Report, unread},
 };
 use crate::{
@@ -17,25 +17,28 @@ use crate::{
 impl<'a> Network<'a> {
     /// The rule that has dropped a packet can be among these.
     pub(super) fn unread_filters(&self) -> Vec<Unread> {
-        let mut nodes: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let mut nodes: BTreeMap<(&str, Lack), Vec<&str>> = BTreeMap::new();
         for node in self.nodes {
-            let programs: Vec<&str> = match &node.filters {
-                Some(filters) => filters.failed.iter().map(String::as_str).collect(),
-                None => vec!["the script"],
+            let programs: Vec<(&str, Lack)> = match &node.filters {
+                Some(filters) => Vec::from_iter(filters.failed.iter().map(|(name, lack)| (name.as_str(), *lack))),
+                None => vec![("the script", Lack::Incomplete)],
             };
             programs
                 .into_iter()
                 .for_each(|program| nodes.entry(program).or_default().push(&node.name));
         }
-        let each = nodes.into_iter().map(|(program, names)| Unread {
-            level: Level::Info,
-            ..unread(
-                format!(
-                    "{}: the rules that drop packets; {program} does not show all",
-                    list(names, 5)
-                ),
-                "",
-            )
+        let each = nodes.into_iter().map(|((program, lack), names)| {
+            let why: &str = match lack {
+                Lack::NotInstalled => "is not installed",
+                Lack::Incomplete => "does not show all",
+            };
+            Unread {
+                level: Level::Info,
+                ..unread(
+                    format!("{}: the rules that drop packets; {program} {why}", list(names, 5)),
+                    "",
+                )
+            }
         });
         each.collect()
     }

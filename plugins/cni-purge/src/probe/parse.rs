@@ -4,7 +4,7 @@ use std::{net::IpAddr, str::FromStr};
 
 use upkeep::ssh::sections;
 
-use super::facts::{Answer, Filters, Kind, Link, Node, Packet, Route, Sandbox, Stack, Targets};
+use super::facts::{Answer, Filters, Kind, Lack, Link, Node, Packet, Route, Sandbox, Stack, Targets};
 use crate::{
     survey::{Resolver, rules::Rules},
     traffic::network,
@@ -112,7 +112,8 @@ pub fn filters(output: &[u8]) -> Filters {
         let text = String::from_utf8_lossy(section.content);
         match section.kind.as_str() {
             "services" => filters.services.get_or_insert_default().push_str(&text),
-            "failed" => drop(filters.failed.insert(section.name.clone())),
+            "failed" => drop(filters.failed.insert(section.name.clone(), Lack::Incomplete)),
+            "absent" => drop(filters.failed.insert(section.name.clone(), Lack::NotInstalled)),
             "ipvs" => filters.ipvs = Some(Rules::of_ipvs(&text)),
             _ => {
                 let mut place = section.name.clone();

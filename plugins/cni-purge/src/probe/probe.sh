@@ -28,18 +28,20 @@ look() {
 		done
 }
 
+unshown() { if command -v "$1" >/dev/null; then section failed "$1" ''; else section absent "$1" ''; fi; }
+
 # The rules that drop packets, with their counters, and all about the addresses of Services in the input.
 filters() {
 	addresses=$(cat)
 	for backend in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy; do
 		[ ${backend#*-} = nft ] || grep -qs . "/proc/net/${backend%tables*}_tables_names" || continue
 		program=$(saver ${backend%-*} ${backend#*-})
-		rules=$($(lender "$program") "$program" -c 2>/dev/null) || { section failed "$program" '' && continue; }
+		rules=$($(lender "$program") "$program" -c 2>/dev/null) || { unshown "$program" && continue; }
 		case $rules in *"' is incompatible"*) section failed "$program" '' ;; esac
 		section drops $backend "$(printf '%s\n' "$rules" | grep -E '^\*|^:.* DROP |-j (DROP|REJECT)')"
 		section services '' "$(printf '%s\n' "$rules" | grep -F "$addresses" | grep -v KUBE-MARK-MASQ)"
 	done
-	tables=$(nft list tables 2>/dev/null) || section failed nft ''
+	tables=$(nft list tables 2>/dev/null) || unshown nft
 	printf '%s\n' "$tables" | grep . | grep -vE ' ip6? (filter|nat|mangle|raw|security)$' | while read -r _ family name; do
 		rules=$(nft -a list table "$family" "$name") || { section failed nft '' && continue; }
 		section drops "nftables $family $name" "$(printf '%s\n' "$rules" | grep -E '^.chain | packets .* (drop|reject)')"

@@ -115,9 +115,11 @@ fn a_rule_is_not_missing_if_a_program_has_not_shown_its_rules() {
         )
     };
     assert!(lost("services 0 \n\n").findings[0].evidence.contains("has no rule"));
-    let unknown: Report = lost("services 0 \n\nfailed 0 nft\n\n");
-    assert!(!unknown.findings[0].evidence.contains("has no rule"), "{unknown:?}");
-    assert!(unknown.unread[0].level == Level::Info && unknown.unread[0].evidence.contains("nft does not show"));
+    for (section, why) in [("failed", "nft does not show all"), ("absent", "nft is not installed")] {
+        let unknown: Report = lost(&format!("services 0 \n\n{section} 0 nft\n\n"));
+        assert!(!unknown.findings[0].evidence.contains("has no rule"), "{unknown:?}");
+        assert!(unknown.unread[0].level == Level::Info && unknown.unread[0].evidence.contains(why));
+    }
 }
 
 #[test]
