@@ -190,5 +190,6 @@ pub fn stray_manifests(site: &Site) {
         }
         site.follow_hint("cp1", &ran);
         recover(site);
+        site.sh("cp1", &format!("rm /root/{name}.yaml{suffix}"));
     }
 }
