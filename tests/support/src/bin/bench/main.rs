@@ -4,6 +4,7 @@
 //! * `kubectl finalize` with `kubectl get` of everything and a raw parallel loop over the same lists
 //! * `kubectl etcd-status` with etcdctl, and its command `hosts` with `ssh` in a shell loop
 //! * `kubectl cni-purge` with a shell loop that cleans one host after the other
+//! * `--repair`, `recover` and `doctor --fix` with scripts that know the cause
 //!
 //! The raw loop is the lower limit: it checks nothing and sends all evictions at once, so it measures the servers. Our
 //! tool and the loop run alternately, three times each, because the speed of a shared machine changes. The table has
@@ -20,9 +21,11 @@ mod database;
 mod etcd;
 mod floor;
 mod hosts;
+mod known;
 mod probe;
 mod reboot;
 mod recover;
+mod repair;
 mod residue;
 mod round;
 mod stuck;
@@ -42,8 +45,8 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 10] = [
-    "rules", "probe", "reboot", "recover", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
+const SEPARATE: [&str; 11] = [
+    "rules", "probe", "reboot", "recover", "repair", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
 ];
 
 fn main() {
@@ -101,6 +104,13 @@ fn main() {
         recover::recover(
             (&etcd_status, before(&etcd_status).as_deref()),
             (&evacuate, before(&evacuate).as_deref()),
+        );
+        println!();
+    }
+    if wanted("repair") {
+        repair::repair(
+            (&evacuate, before(&evacuate).as_deref()),
+            (&cni_purge, before(&cni_purge).as_deref()),
         );
         println!();
     }
