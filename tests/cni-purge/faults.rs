@@ -151,14 +151,14 @@ fn hosts_and_connections_fail_at_every_step() {
         .says("NOPASSWD");
 
     let containerd = runtime.start_containerd();
-    // The command reads a host before it asks, and after it has changed something.
-    fail(reading, "ip", "-j -d addr", "1", LOSE);
+    // The command reads a host before it asks, and after it has changed something. Each reading gets a second try.
+    fail(reading, "ip", "-j -d addr", "[12]", LOSE);
     fail(
         checking,
         "ip",
         "-j -d addr",
         "*",
-        &format!("[ -e /sys/class/net/vxlan.calico ] || {{ mkdir /run/once && {LOSE}; }}"),
+        &format!("[ -e /sys/class/net/vxlan.calico ] || {{ mkdir /run/once || mkdir /run/twice && {LOSE}; }}"),
     );
     fail(saving, "tar", "*", "1", LOSE);
     // While rules and links are switched off, while a new login confirms that, and while they are deleted. Before that, the
