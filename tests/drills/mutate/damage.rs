@@ -47,6 +47,7 @@ pub struct Damage {
     pub nodes: Vec<&'static str>,
     /// Commands for root.
     pub apply: String,
+    /// Also works after a printed step has already undone the damage.
     pub undo: String,
     /// The first finding has to contain one of them.
     pub names: Vec<String>,
@@ -205,14 +206,14 @@ impl Damage {
                     stop(owner),
                     start(owner)
                 ),
-                format!("systemctl stop squatter; {}; {}", stop(owner), start(owner)),
+                format!("systemctl stop squatter || :; {}; {}", stop(owner), start(owner)),
                 format!("port {port}"),
             );
         }
         let rule: String = format!("OUTPUT -p tcp --dport {port} -j {}", dice.pick(&["DROP", "REJECT"]));
         Self::new(
             format!("iptables -I {rule}"),
-            format!("iptables -D {rule}; {}", start(kubelet(site, node))),
+            format!("iptables -D {rule} || :; {}", start(kubelet(site, node))),
             format!("port {port}"),
         )
     }
