@@ -70,6 +70,9 @@ pub fn seeds(site: &Site) {
         // A repair can have issued a new certificate and key, of which the undo would replace one.
         if !matches!(score, Score::Repaired | Score::Followed) || !damage.is_loss {
             site.on_each(&damage.nodes, &damage.undo);
+        } else if damage.apply.contains(START_SITE) {
+            // The damage itself has stopped that container.
+            site.on_each(&damage.nodes, START_SITE);
         }
         // The kubelet pauses for up to five minutes after crashes.
         assert!(site.works_within(330), "the cluster does not return after seed {seed}");
@@ -79,6 +82,10 @@ pub fn seeds(site: &Site) {
         }
         eprintln!("seed {seed}: {score:?}");
         scores.entry(score).or_default().push(seed);
+        // The harm stays, and would count for all later seeds.
+        if score == Score::Harmed {
+            break;
+        }
     }
     eprintln!("\nscores: {scores:?}");
     assert_eq!((scores.get(&Score::AllClear), scores.get(&Score::Harmed)), (None, None));
@@ -107,11 +114,18 @@ fn by_hand(site: &Site, damage: &Damage) {
 fn examine(site: &Site, node: &str) -> (String, Ran) {
     match node {
         "cp1" => {
-            let finding: Value = site.etcd("-o json").json()["findings"][0].take();
-            let first: &str = finding["evidence"].as_str().unwrap_or_default();
+            let findings: Value = site.etcd("-o json").json()["findings"].take();
             // Without a known cause, it would wait minutes for a start.
-            let limit: &str = if first.contains("a guess:") { "15s" } else { "3m" };
-            (first.to_owned(), site.etcd(&format!("recover --yes --wait={limit}")))
+            let limit: &str = if findings.to_string().contains("a guess:") {
+                "15s"
+            } else {
+                "3m"
+            };
+            let ran: Ran = site.etcd(&format!("recover --yes --wait={limit}"));
+            // The status begins with the quorum, and has no findings for a scheduler or a controller manager.
+            let cause: Option<&str> = ran.stderr.lines().find_map(|line| line.strip_prefix("  cause: "));
+            let first: &str = cause.or(findings[0]["evidence"].as_str()).unwrap_or_default();
+            (first.to_owned(), ran)
         }
         _ => {
             let ran: Ran = site.evacuate(&format!("{node} --repair --yes"));
