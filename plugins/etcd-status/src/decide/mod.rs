@@ -100,12 +100,24 @@ impl Diagnosis {
 
     /// The findings for a screen: a broken link is the cause of a stopped member, and of what follows from that.
     pub(crate) fn causes_first(&self, facts: &Facts) -> Vec<&Finding> {
-        let mut findings: Vec<&Finding> = self.findings.iter().collect();
+        let mut findings: Vec<&Finding> = self.findings.iter().filter(|one| !self.is_said_by_l1(one)).collect();
         let mut locals = facts.machines.iter().flat_map(|machine| &machine.local);
         if locals.any(|local| local.control_plane.fault().is_some()) {
             findings.sort_by_key(|finding| finding.level == Level::Info || !["N1", "L1"].contains(&finding.id));
         }
         findings
+    }
+
+    /// A stray manifest of etcd is both the broken link of a node, and the reason why its member does not run.
+    fn is_said_by_l1(&self, link: &Finding) -> bool {
+        let ("N1", [node]) = (link.id, link.nodes.as_slice()) else {
+            return false;
+        };
+        let is_of_node = |other: &&Finding| other.id == "L1" && other.evidence.contains(&format!("on node {node},"));
+        self.findings
+            .iter()
+            .filter(is_of_node)
+            .any(|other| other.hint == link.hint)
     }
 
     /// Keeps the findings of some checks. The verdict stays.

@@ -14,8 +14,8 @@ use self::{
     three::Three,
 };
 use crate::{
-    decide::{Level, Verdict},
-    facts::{Disk, Local, Sample, Via},
+    decide::{Finding, Level, Verdict},
+    facts::{Disk, Facts, Local, Sample, Via},
 };
 
 const NOW: Version = Version::new(6, 16);
@@ -61,7 +61,7 @@ fn only_a_screen_has_the_cause_before_a_worse_finding() {
     three.stop(3);
     three.change(3, |member| member.name.clear());
     three.facts.machines = vec![machine(3, Ok(broken))];
-    let facts = crate::facts::Facts {
+    let facts = Facts {
         machines: three.facts.machines.clone(),
         ..Default::default()
     };
@@ -70,6 +70,23 @@ fn only_a_screen_has_the_cause_before_a_worse_finding() {
     assert_eq!(diagnosis.findings[0].level, Level::Crit);
     let first = diagnosis.causes_first(&facts)[0];
     assert_eq!((first.id, first.level), ("L1", Level::Warn));
+}
+
+#[test]
+fn a_screen_names_a_stray_manifest_once_for_each_node() {
+    let link = |node: &str| Finding {
+        nodes: vec![node.to_owned()],
+        ..Finding::new(
+            "N1",
+            Level::Crit,
+            format!("node {node}: etcd does not run, because of a copy"),
+        )
+        .hint("move it")
+    };
+    let stopped = Finding::new("L1", Level::Crit, "etcd does not run on node cp1, because of a copy").hint("move it");
+    let mut diagnosis = Three::default().diagnose();
+    diagnosis.findings = vec![link("cp1"), link("cp2"), stopped.clone()];
+    assert_eq!(diagnosis.causes_first(&Facts::default()), [&link("cp2"), &stopped]);
 }
 
 /// Its metrics answer from memory and call it leader; whatever needs the disk times out.
