@@ -24,7 +24,8 @@ const OWN: [&str; 8] = [
     "--node-labels",
     "Description",
 ];
-const DEFAULTS: &str = "kubeadm's default";
+/// Without an apostrophe: in a hint, single quotes mark the command.
+const DEFAULTS: &str = "the default of kubeadm";
 
 /// At least one of the two settings exists.
 #[derive(Debug, Clone)]
