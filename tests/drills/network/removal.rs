@@ -64,7 +64,9 @@ fn install_again(site: &Site) {
 
 pub fn installed(site: &Site) {
     site.show("list", "cni-purge list --sudo").expect(0).says("Active");
-    remove(site, &documented("cni-purge calico --sudo", "--yes"), Some("remove"));
+    // The manual shows the removal of Calico.
+    let screen: Option<&str> = (!site.is_old).then_some("remove");
+    remove(site, &documented("cni-purge calico --sudo", "--yes"), screen);
     install_again(site);
 }
 
