@@ -281,26 +281,35 @@ fn next_step(case: &Case<'_>) -> String {
     }
 }
 
-/// A static pod exits while the one before it is still starting.
 pub(super) fn has_new_process(own: &Reading) -> bool {
-    let parts = own
+    let mut parts = own
         .runtimes()
         .into_iter()
         .chain([own.kubelet()])
         .chain(own.static_pods());
-    parts
-        .filter_map(|part| own.process(part))
-        .any(|process| process.age < SETTLING)
+    parts.any(|part| is_new_process(own, part))
+}
+
+fn is_new_process(own: &Reading, part: Part) -> bool {
+    own.process(part).is_some_and(|process| process.age < SETTLING)
+}
+
+/// A part exits while one that it needs is still starting, as the kubelet does at a boot.
+fn can_have_started_too_early(own: &Reading, part: Part) -> bool {
+    if part.is_pod() {
+        return has_new_process(own);
+    }
+    let mut earlier = own.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    earlier.any(|runtime| is_new_process(own, runtime))
 }
 
 fn outlook(case: &Case<'_>) -> Outlook {
     let own: &Reading = case.own;
     let is_new = |time: i64| own.is_recent(time, SETTLING);
-    let has_new_process: bool = has_new_process(own);
     let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
-    if has_exited && !(case.part.is_pod() && has_new_process) {
+    if has_exited && !can_have_started_too_early(own, case.part) {
         Outlook::Crashes
-    } else if has_new_process || is_new(logs::last_change(own, case.part)) {
+    } else if has_new_process(own) || is_new(logs::last_change(own, case.part)) {
         Outlook::Settles
     } else {
         Outlook::Open

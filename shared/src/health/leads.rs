@@ -5,9 +5,10 @@ use std::{cmp::Reverse, time::Duration};
 use super::{
     Link, Reading,
     case::Case,
-    parts::{CA, CONFIG, CONTROLLERS, ETCD, Part},
+    parts::{API_SERVER, CA, CONFIG, CONTROLLERS, ETCD, Part},
     settings::{HIDDEN, Setting, is_slip, parse},
     stored::{Stored, needed_resolver},
+    system::authority,
 };
 use crate::{installer::Bundle, ui::human_duration};
 
@@ -132,6 +133,7 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
                 .any(|part| own.key.contains(part))
         };
         found.retain(|one| match &one.own {
+            Some(own) if is_kubeconfig && is_own_api_server(case.own, own) => false,
             own if is_kubeconfig => one.is_slip() || own.as_ref().is_some_and(|own| own.key == "server"),
             _ if fits_resolver(case.own, one) || is_of_first_server(case, one) => false,
             Some(own) if source == DEFAULTS => !is_choice(own) && (own.key != "image" || one.is_slip()),
@@ -149,6 +151,13 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     };
     all.sort_by_cached_key(|one| Reverse((changed(&one.file).unwrap_or(i64::MAX), one.is_slip(), one.own.is_some())));
     all
+}
+
+/// kubeadm can give the kubelet of a control plane node the API server there, while workers use a load balancer.
+fn is_own_api_server(own: &Reading, setting: &Setting) -> bool {
+    let flag = |key: &str| Some(own.setting(API_SERVER, key)?.value);
+    let served = || Some((flag("--advertise-address")?, flag("--secure-port")?.parse().ok()?));
+    setting.key == "server" && authority(&setting.value).is_some_and(|server| Some(server) == served())
 }
 
 /// The first server of a bundle joins no other one.

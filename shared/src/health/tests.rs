@@ -141,6 +141,42 @@ fn an_error_names_its_setting_until_the_file_changes() {
 }
 
 #[test]
+fn a_kubelet_that_was_quicker_than_its_runtime_has_not_crashed() {
+    const EARLY: &str =
+        "validate service connection: rpc error: code = Unavailable desc = server is not initialized yet";
+    let exited = || {
+        let error: &str = "unknown authorization mode Webhok";
+        Recorded::open("invalid-setting")
+            .replace(&format!("file {CONFIG}"), "Webhok", "Webhook")
+            .replace("journal kubelet 1798756551", error, EARLY)
+    };
+    assert_eq!(exited().fault().outlook, Outlook::Crashes);
+
+    // The runtime has started five seconds ago.
+    let booted: Fault = exited().replace("kernel 150/stat", " 1991708 ", " 2000600 ").fault();
+    assert_eq!(booted.outlook, Outlook::Settles, "{booted:?}");
+}
+
+#[test]
+fn the_api_server_of_the_node_itself_is_no_guess() {
+    const KUBECONFIG: &str = "file /etc/kubernetes/kubelet.conf";
+    let has_guess = |server: &str| {
+        let mut node: Recorded = Recorded::open("control-plane");
+        node.others = Recorded::open("invalid-setting").others;
+        let balanced: String = node.others[0].answers[KUBECONFIG].replace("10.77.0.11:", "10.77.0.1:");
+        node.others[0].answers.insert(KUBECONFIG.to_owned(), balanced);
+        let own: String = node.own.answers[KUBECONFIG].replace("10.77.0.11:6443", server);
+        let node: Recorded = node.set(KUBECONFIG, &own);
+
+        let symptom = chain::Symptom::new(Link::Kubelet, parts::KUBELET, chain::State::Down, "");
+        let case = case::Case::new(&node.own, &node.others, &symptom);
+        case.differences().iter().any(|one| one.text().contains(server))
+    };
+    assert!(!has_guess("10.77.0.11:6443"));
+    assert!(has_guess("10.77.0.11:6444") && has_guess("10.77.0.12:6443"));
+}
+
+#[test]
 fn a_unit_at_its_start_limit_keeps_the_error_of_its_last_start() {
     const REFUSAL: &str = "kubelet.service: Scheduled restart job, restart counter is at 3.\n\
         Stopped kubelet.service.\nkubelet.service: Start request repeated too quickly.\nFailed to start kubelet.service.";
