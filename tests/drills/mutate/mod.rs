@@ -53,6 +53,10 @@ fn chosen_seeds() -> Vec<u64> {
 
 pub fn seeds(site: &Site) {
     let mut scores: BTreeMap<Score, Vec<u64>> = BTreeMap::new();
+    if site.cluster.is_k3s() {
+        // A server that starts with other settings issues its own certificate again.
+        site.may_change("k3s-serving");
+    }
     for seed in chosen_seeds() {
         let damage: Damage = Damage::choose(site, &mut Dice(seed));
         if std::env::var_os("BY_HAND").is_some() {
@@ -125,18 +129,24 @@ fn examine(site: &Site, node: &str) -> (String, Ran) {
             // The status begins with the quorum, and has no findings for a scheduler or a controller manager.
             let cause: Option<&str> = ran.stderr.lines().find_map(|line| line.strip_prefix("  cause: "));
             let first: &str = cause.or(findings[0]["evidence"].as_str()).unwrap_or_default();
-            (first.to_owned(), ran)
+            // The error does not repeat the details of a cause that the screen has shown before.
+            let above = ran.stderr.lines().skip_while(|line| !line.starts_with("node/cp1: "));
+            let shown: String = paragraph(above);
+            let is_same: bool = shown.contains(first.trim_start_matches("node cp1: "));
+            (if is_same { shown } else { first.to_owned() }, ran)
         }
         _ => {
             let ran: Ran = site.evacuate(&format!("{node} --repair --yes"));
-            let mut lines = ran.stderr.lines().filter(|line| !line.starts_with("waiting"));
-            let summary: String = lines.next().unwrap_or_default().to_owned();
-            (
-                summary + &String::from_iter(lines.take_while(|line| line.starts_with(' '))),
-                ran,
-            )
+            let lines = ran.stderr.lines().filter(|line| !line.starts_with("waiting"));
+            (paragraph(lines), ran)
         }
     }
+}
+
+/// The first line, and the indented ones below it.
+fn paragraph<'a>(mut lines: impl Iterator<Item = &'a str>) -> String {
+    let summary: String = lines.next().unwrap_or_default().to_owned();
+    summary + &String::from_iter(lines.take_while(|line| line.starts_with(' ')))
 }
 
 /// Pastes the first step for each node, unless that needs an editor.
