@@ -3,7 +3,8 @@
 use std::{fs, os::unix::fs::MetadataExt as _};
 
 use serde_json::json;
-use testsupport::Etcd;
+use testsupport::{DEFAULT_TIMEOUT, Etcd, wait_for};
+use upkeep_etcd::snapshot::Contents;
 
 use crate::kit::*;
 
@@ -66,4 +67,32 @@ fn a_snapshot_with_and_without_a_quorum(release: &str) {
         .expect(0)
         .says("cp2 has no quorum")
         .says("revision 4");
+}
+
+/// A restore ranks the databases of voters. This release writes the entry of a member only once, when it is added.
+#[test]
+fn a_promoted_learner_is_a_voter_in_its_database() {
+    const RELEASE: &str = "etcd-3.5.5";
+    let mut etcd = Etcd::start(&[RELEASE]);
+    etcd.wait_healthy();
+    let url: String = etcd.peer_url(2);
+    let stored = |etcd: &Etcd| {
+        let path = etcd.dir().join("etcd.db");
+        let saved = etcd.etcdctl_at(1, &["snapshot", "save", path.to_str().unwrap()]);
+        assert!(saved.status.success(), "{saved:?}");
+        let members = Contents::read(fs::File::open(path).unwrap()).unwrap().members;
+        members.into_iter().find(|member| member.peer_urls == [url.clone()])
+    };
+    etcd.ctl(&["member", "add", "cp2", "--learner", &format!("--peer-urls={url}")]);
+    etcd.join(RELEASE);
+    let learner = stored(&etcd).unwrap();
+    assert!(learner.is_learner);
+
+    wait_for("the promotion", DEFAULT_TIMEOUT, || {
+        let promoted = etcd.etcdctl_at(1, &["member", "promote", &learner.id.to_string()]);
+        promoted.status.success().then_some(())
+    });
+    etcd.wait_healthy();
+    let voter = stored(&etcd).unwrap();
+    assert_eq!((voter.is_learner, voter.name.as_str()), (false, ""));
 }

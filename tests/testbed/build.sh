@@ -378,7 +378,7 @@ for part in "${@:-test}"; do
 		install_tool ping iputils-ping "send packets between pods"
 		install_tool busybox busybox "run the scripts for nodes with its shell"
 		chosen+=" $control_plane etcdctl etcdutl krew validate-krew-manifest"
-		[ "$part" = main ] || chosen+=" $etcds etcd-3.4"
+		[ "$part" = main ] || chosen+=" $etcds etcd-3.4 etcd-3.5.5"
 		[ "$(id -u)" -ne 0 ] || chosen+=" containerd crictl $calicos cni-bridge $cni_plugins"
 		! prepare_nodes || chosen+=" $nodes containerd-1.6"
 		;;

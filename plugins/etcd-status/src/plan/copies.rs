@@ -109,6 +109,16 @@ pub fn lines(cluster: &Cluster) -> Vec<String> {
         .databases
         .iter()
         .filter_map(|(node, found)| Some(format!("the data of {node} are not ranked: {}", found.as_ref().err()?)));
+    let unlisted = cluster.nodes.iter().filter_map(|node| {
+        let (url, stored): (&str, &Database) = (node.peer_url()?, database(cluster, node)?);
+        let answers: bool = cluster.at(url).is_some_and(|peer| peer.answers);
+        (!answers && !is_voter(node, &stored.contents.members)).then(|| {
+            format!(
+                "the data of {} are not ranked: its database, with raft index {}, has no voter at {url}",
+                node.name, stored.position.index
+            )
+        })
+    });
     let gaps = cluster.nodes.iter().filter_map(|node| gap(cluster, &node.name));
     let unchecked = cluster.databases.iter().filter_map(|(node, found)| {
         let why: &String = found.as_ref().ok()?.unchecked.as_ref()?;
@@ -116,7 +126,12 @@ pub fn lines(cluster: &Cluster) -> Vec<String> {
             "the database of {node} is not checked, so it can be damaged: {why}"
         ))
     });
-    places.chain(gaps).chain(unchecked).chain(unread).collect()
+    places
+        .chain(gaps)
+        .chain(unchecked)
+        .chain(unread)
+        .chain(unlisted)
+        .collect()
 }
 
 /// The nodes on which the search for copies has found none, or has failed.

@@ -5,7 +5,7 @@ use upkeep_etcd::Member;
 
 use super::{Cluster, Node, Snapshot, Source, cluster::Peer, copies, refusal};
 use crate::{
-    decide::own_command,
+    decide::{host, own_command},
     facts::{Layout, RESTORE, Restore},
 };
 
@@ -237,7 +237,7 @@ pub fn old_members(cluster: &Cluster, stored: &[Member]) -> Vec<Peer> {
             peer_urls: vec![url.to_owned()],
             ..Member::default()
         });
-    for member in named.chain(stored.iter().cloned()) {
+    for member in named.chain(stored.iter().map(|member| with_name(cluster, member))) {
         if member.is_started()
             && !member
                 .peer_urls
@@ -252,6 +252,19 @@ pub fn old_members(cluster: &Cluster, stored: &[Member]) -> Vec<Peer> {
         }
     }
     old
+}
+
+/// etcd 3.5.1 to 3.5.19 do not store the name of a member that has joined. So a stored voter without a name can run,
+/// unless etcd itself lists it as not started. It gets the name of its host.
+fn with_name(cluster: &Cluster, stored: &Member) -> Member {
+    let is_listed: bool = cluster.has_list && cluster.members.iter().any(|peer| peer.member.id == stored.id);
+    if stored.is_started() || stored.is_learner || is_listed {
+        return stored.clone();
+    }
+    Member {
+        name: stored.peer_urls.iter().find_map(|url| host(url)).unwrap_or_default(),
+        ..stored.clone()
+    }
 }
 
 /// Returns the peer URLs of the nodes that this run stops. Each other member is stopped, or confirmed to be powered off.

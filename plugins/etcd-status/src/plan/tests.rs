@@ -252,6 +252,20 @@ fn what_is_unread_is_not_called_sound_or_absent() {
 }
 
 #[test]
+fn a_stored_voter_without_a_name_has_to_be_stopped() {
+    let cluster = seen(&model(&[Liveness::Running], false), Id(0));
+    let unnamed = |id: u64, is_learner: bool| upkeep_etcd::Member {
+        id: Id(id),
+        peer_urls: vec![format!("https://192.0.2.{id}:2380")],
+        is_learner,
+        ..Default::default()
+    };
+    let old: Vec<Peer> = restoring::old_members(&cluster, &[unnamed(8, false), unnamed(9, true)]);
+    let added: Vec<&str> = old.iter().skip(1).map(|peer| peer.name.as_str()).collect();
+    assert_eq!(added, ["192.0.2.8"]);
+}
+
+#[test]
 fn consent_ends_if_members_leave_meanwhile() -> Result<()> {
     let steps = |goal: &Goal, count: usize| {
         plan(

@@ -6,6 +6,7 @@ mod position;
 use std::io::{Error, ErrorKind, Read, Result, Seek};
 
 use ring::digest::{Context, SHA256, SHA256_OUTPUT_LEN};
+use serde::Deserialize;
 
 use self::bolt::Database;
 pub use self::position::Position;
@@ -71,6 +72,14 @@ pub struct Contents {
     pub members: Vec<Member>,
 }
 
+/// The members as raft counts them, since etcd 3.5. Releases 3.5.1 to 3.5.19 record a promotion only here: the entry of
+/// the member stays that of a learner, also after an upgrade.
+#[derive(Deserialize)]
+struct ConfState {
+    #[serde(default)]
+    voters: Vec<u64>,
+}
+
 impl Contents {
     /// Reads a few pages of a database.
     ///
@@ -87,7 +96,15 @@ impl Contents {
             .find(|(key, _)| key == b"finishedCompactRev")
             .and_then(|(_, value)| revision(value));
         let members = database.last(b"members", 64)?.into_iter();
-        let members = members.map(|(_, value)| Ok(serde_json::from_slice::<StoredMember>(&value)?.into()));
+        let voters: Vec<u64> = match meta.iter().find(|(key, _)| key == b"confState") {
+            Some((_, value)) => serde_json::from_slice::<ConfState>(value)?.voters,
+            None => Vec::new(),
+        };
+        let members = members.map(|(_, value)| {
+            let mut member: Member = serde_json::from_slice::<StoredMember>(&value)?.into();
+            member.is_learner &= !voters.contains(&member.id.0);
+            Ok(member)
+        });
         Ok(Self {
             revision: written.max(compacted).unwrap_or(1),
             members: members.collect::<Result<_>>()?,
