@@ -29,7 +29,7 @@ impl Restoring {
         let (snapshot, stored): (Option<&Snapshot>, &[Member]) = match &source {
             Source::Survivor => (None, &[]),
             Source::Snapshot(snapshot) => (Some(snapshot), &snapshot.contents.members),
-            Source::Database(members) => (None, members),
+            Source::Database(entries) => (None, &with_promotions(cluster, from, entries)),
         };
         if cluster.lacks_etcd {
             cluster.check_quorum()?;
@@ -129,6 +129,13 @@ impl Restoring {
             others,
         })
     }
+}
+
+/// The entries in the file of a database can show a promoted member as a learner. The opened database knows better.
+fn with_promotions(cluster: &Cluster, from: &str, entries: &[Member]) -> Vec<Member> {
+    let opened = cluster.databases.get(from).into_iter().flatten();
+    let current = opened.flat_map(|database| &database.contents.members);
+    current.chain(entries).cloned().collect()
 }
 
 /// The peer URL of the node whose database is restored, while no member runs.

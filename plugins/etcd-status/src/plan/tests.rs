@@ -252,6 +252,57 @@ fn what_is_unread_is_not_called_sound_or_absent() {
 }
 
 #[test]
+fn a_database_is_ranked_or_named_with_the_reason() {
+    let lines = |is_learner: bool| -> Vec<String> {
+        let mut cluster: Cluster = recover::changed("");
+        let mut database = crate::facts::Database::default();
+        database.position.index = 70;
+        database.contents.members.push(Member {
+            peer_urls: vec![url(3)],
+            is_learner,
+            ..Member::default()
+        });
+        cluster.databases.insert("cp3".to_owned(), Ok(database));
+        let mut lines: Vec<String> = copies::lines(&cluster);
+        lines.retain(|line| line.contains("cp3"));
+        lines
+    };
+    assert_eq!(
+        lines(false),
+        ["survivor 1: cp3, with raft index 70 and revision 0 (stopped, data of unknown age)"]
+    );
+    assert_eq!(
+        lines(true),
+        ["the data of cp3 are not ranked: its database, with raft index 70, has no voter at https://10.0.0.3:2380"]
+    );
+}
+
+#[test]
+fn a_restore_counts_members_whose_entries_are_those_of_learners() {
+    let member = |number: u64, is_learner: bool| Member {
+        id: Id(number),
+        peer_urls: vec![url(number)],
+        is_learner,
+        ..Member::default()
+    };
+    let restore = |voters: &[u64]| -> std::result::Result<Vec<String>, String> {
+        let mut cluster: Cluster = recover::changed("");
+        cluster.nodes[0].local.log = vec![r#"{"level":"fatal","error":"walpb: crc mismatch"}"#.to_owned()];
+        (cluster.members, cluster.has_list) = (Vec::new(), false);
+        let mut database = crate::facts::Database::default();
+        database.contents.members = voters.iter().map(|number| member(*number, false)).collect();
+        cluster.databases.insert("cp3".to_owned(), Ok(database));
+        let entries = Source::Database(vec![member(2, true), member(3, true)]);
+        restoring::Restoring::of(&cluster, "cp3", &[], entries)
+            .map(|restoring| restoring.record.peer_urls)
+            .map_err(|error| error.to_string())
+    };
+    assert_eq!(restore(&[3]), Ok(vec![url(3)]));
+    assert!(restore(&[2, 3]).is_err_and(|why| why.starts_with("cannot prove that 10.0.0.2 is stopped")));
+    assert!(restore(&[]).is_err_and(|why| why.contains("does not list it as a voter")));
+}
+
+#[test]
 fn a_stored_voter_without_a_name_has_to_be_stopped() {
     let cluster = seen(&model(&[Liveness::Running], false), Id(0));
     let unnamed = |id: u64, is_learner: bool| upkeep_etcd::Member {
