@@ -59,6 +59,9 @@ pub fn healthy(site: &Site) {
 pub fn ipvs(site: &Site) {
     // It hangs. Otherwise it would add the Service again within 30 seconds.
     site.in_vm("pkill -STOP -x kube-proxy; ipvsadm -D -u 10.96.0.10:53");
+    site.purge("doctor --probe --only=C32")
+        .expect(1)
+        .says("node w1: IPVS has no real server for the Service 10.96.0.10:53");
     site.follow(&site.cause("--only=C40", "the Service kube-system/kube-dns"));
     site.holds("nodes pods traffic");
 }

@@ -63,9 +63,14 @@ fn services_and_dns(site: &Site) {
         "w1",
         "ip link add kube-ipvs0 type bridge; ip addr add 10.96.0.1/32 dev kube-ipvs0",
     );
-    probe()
-        .expect(1)
-        .says("node w1: IPVS has no real server for the Service 10.96.0.1:443");
+    // A kernel without IPVS has no table to read.
+    let has_table: bool = site.try_sh("w1", "test -e /proc/net/ip_vs").code == Some(0);
+    let ran = probe().expect(1);
+    let names_ipvs: bool = ran
+        .says_nothing_of("kube-proxy has no rule")
+        .stdout
+        .contains("node w1: IPVS has no real server for the Service 10.96.0.1:443");
+    assert_eq!(names_ipvs, has_table);
     site.sh(
         "w1",
         "ip link del kube-ipvs0; iptables-restore </run/rules; pkill -CONT kube-proxy",
