@@ -8,10 +8,12 @@ use testsupport::{Live, Ran};
 
 use crate::site::Site;
 
-/// The checks of the judge which show that a difference is harmless.
-const WORKS: &str = "etcd api nodes workloads pods traffic outside";
+/// The checks of the judge which show that a difference is harmless. After a boot, pods without a sandbox stay Ready until
+/// the kubelet reports again, so `workloads` comes after the start of new pods.
+const WORKS: &str = "etcd api nodes pods workloads traffic outside";
 
 const STATUS: &str = "etcd-status";
+const REBOOT: &str = "evacuate w1 --reboot --sudo --dry-run=client";
 const DOCTOR: &str = "cni-purge doctor --sudo --probe --fix --yes";
 
 /// The processes and files that a repair would change.
@@ -31,7 +33,7 @@ struct Difference {
     hides: Hidden,
 }
 
-/// What a command rightly calls unread.
+/// What a command rightly calls unread, or refuses.
 #[derive(Clone, Copy)]
 enum Hidden {
     Nothing,
@@ -39,6 +41,8 @@ enum Hidden {
     Etcd,
     /// Policies deny the packets of the probe.
     Traffic,
+    /// The API server denies the pods that would replace those of w1.
+    Replacements,
 }
 
 impl Hidden {
@@ -47,6 +51,7 @@ impl Hidden {
             Self::Nothing => false,
             Self::Etcd => line == STATUS && ran.stdout.starts_with("UNKNOWN") && !ran.stdout.contains("CRIT"),
             Self::Traffic => line == DOCTOR && ran.code == Some(4) && finding(ran).is_none(),
+            Self::Replacements => line == REBOOT && ran.code == Some(3) && ran.stderr.contains("denies a replacement"),
         }
     }
 }
@@ -86,7 +91,10 @@ const OTHERS: [Difference; 15] = [
         hides: Hidden::Traffic,
         ..on("w1", "default-deny")
     },
-    on("w1", "restricted-pods"),
+    Difference {
+        hides: Hidden::Replacements,
+        ..on("w1", "restricted-pods")
+    },
 ];
 
 const KUBESPRAY: [Difference; 6] = [
@@ -154,7 +162,7 @@ fn false_alarms(site: &Site, difference: &Difference) -> Vec<String> {
         "etcd-status recover --sudo --yes",
         &format!("evacuate {nodes} --repair --sudo --dry-run=client"),
         &format!("evacuate {nodes} --repair --sudo --yes"),
-        "evacuate w1 --reboot --sudo --dry-run=client",
+        REBOOT,
         "cni-purge list --sudo",
         DOCTOR,
     ];
