@@ -33,8 +33,9 @@ impl Site {
     }
 }
 
+/// Without a watch of the budget: after the drill's own boot, pods stay Ready until the kubelet reports again.
 fn repair(site: &Site) -> Ran {
-    site.incident("evacuate NODE --repair --sudo", "w1 --yes")
+    site.run("evacuate w1 --repair --sudo --yes")
 }
 
 /// The first line has the cause, and its step is pasted.
@@ -73,6 +74,7 @@ pub fn swap(site: &Site) {
     site.in_vm("grep vdb /proc/swaps");
     let repaired: Ran = repair(site).expect(0);
     site.in_vm(&repaired.says("swap is on").printed("sed "));
+    site.holds("pods workloads");
     rebooting(site, "w1", || {
         drop(site.incident("evacuate NODE --reboot --sudo", "w1 --yes").expect(0))
     });
@@ -92,7 +94,8 @@ pub fn module(site: &Site) {
     // The last step of each repair fails. Without this pod, the probe would start one, which turns forwarding on.
     site.run_pod("w1");
     site.in_vm(
-        "rm /etc/modprobe.d/site.conf; mv /etc/sysctl.d/k8s.conf /root; chattr +i /etc/sysctl.d; sysctl -w net.ipv4.ip_forward=0",
+        "rm /etc/modprobe.d/site.conf /etc/sysctl.d/zz-pod-network.conf; mv /etc/sysctl.d/k8s.conf /root
+        chattr +i /etc/sysctl.d; sysctl -w net.ipv4.ip_forward=0",
     );
     assert_eq!(fix().stdout.matches("C16 undone").count(), 2);
     site.in_vm(
