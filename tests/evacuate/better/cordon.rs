@@ -128,12 +128,19 @@ fn b26_a_second_run_refuses_while_the_first_is_alive_and_takes_over_when_it_is_d
         );
     }
 
+    wait_for("the eviction", testsupport::DEFAULT_TIMEOUT, || {
+        let slow = ns.get("v1/Pod", "slow")?;
+        slow["metadata"]["deletionTimestamp"].is_string().then_some(())
+    });
     first.signal("KILL");
     first.finish();
     assert!(is_locked(cluster, &a), "a killed run cannot give its node back");
+    // A run prints nothing about a pod that is already Terminating. This one shows that it has listed the pods.
+    ns.pod("quick", &Shape::new().on(&a));
+    ns.wait_pods_ready(1);
     let mut third = Live::start(command(cluster, &[&a, "--force"]));
     third.wait_for("Warning: node/b26-a");
-    third.wait_for("node/b26-a already cordoned");
+    third.wait_for("pod/quick evicted");
     assert!(third.said().contains(&pid), "{}", third.said());
     cluster.delete_with(
         "v1/Pod",
@@ -141,19 +148,19 @@ fn b26_a_second_run_refuses_while_the_first_is_alive_and_takes_over_when_it_is_d
         "slow",
         &kube::api::DeleteParams::default().grace_period(0),
     );
-    let mut ran = third.finish().expect(0);
-    // The run may send its eviction before that deletion arrives.
-    for line in ["evicting pod b26/slow\n", "pod/slow evicted\n"] {
-        ran.stdout = ran.stdout.replace(line, "");
-    }
+    let ran = third.finish().expect(0);
     assert_run!(ran, @"
     node/b26-a already cordoned
+    evicting pod b26/quick
+    pod/quick evicted
     node/b26-a drained
     --- stderr
-    Warning: deleting Pods that declare no controller: b26/slow
+    Warning: deleting Pods that declare no controller: b26/quick, b26/slow
     Warning: node/b26-a: taking over from another run (run RUN, pid PID, started TIME ago, last seen TIME ago), which has ended
-    b26-a: drained in TIME; 1 pod gone: 1 without a replacement
+    b26-a: drained in TIME; 2 pods gone: 2 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b26-a --uncordon'
+    Note: the backup has 1 deleted object: b26/quick
+      hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     ");
     assert!(is_cordoned(cluster, &a) && !is_locked(cluster, &a));
