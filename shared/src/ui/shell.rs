@@ -70,8 +70,6 @@ pub(super) fn line<'a>(words: &str, arguments: impl IntoIterator<Item = &'a str>
 
 #[cfg(test)]
 mod tests {
-    use std::process::Command;
-
     use super::*;
 
     /// Argument, and what is printed.
@@ -130,7 +128,7 @@ mod tests {
     fn a_shell_reads_them_back() {
         for (argument, _) in CASES {
             let script = format!("printf '%s' {}", quoted(argument));
-            let Ok(ran) = Command::new("sh").args(["-c", &script]).output() else {
+            let Ok(ran) = std::process::Command::new("sh").args(["-c", &script]).output() else {
                 continue;
             };
             assert_eq!(String::from_utf8_lossy(&ran.stdout), escape(argument), "{script}");
