@@ -46,6 +46,15 @@ fn nothing_listens_there() {
 }
 
 #[test]
+fn a_missing_kubeconfig_is_not_taken_for_a_lost_quorum() {
+    for args in [&[][..], &["what-if", "kill", "cp1"], &["defrag"]] {
+        let ran = run(plain(args)).expect(1);
+        ran.says("hint: no kubeconfig names a server; set KUBECONFIG");
+        assert!(!ran.text().contains("quorum"), "{}", ran.text());
+    }
+}
+
+#[test]
 fn files_that_cannot_be_read() {
     let cert = ["--endpoints=https://127.0.0.1:1", "--cert=/nowhere"];
     run(plain(&cert)).expect(2).says("--cert needs --key");

@@ -14,6 +14,16 @@ use crate::{
     gather::{Clients, Collector, kubernetes},
 };
 
+/// Where kubectl connects to without a kubeconfig.
+pub const NO_KUBECONFIG: &str = "http://localhost:8080";
+/// The next step if that address does not answer.
+pub const NAME_A_KUBECONFIG: &str = "no kubeconfig names a server; set KUBECONFIG or add --kubeconfig=FILE";
+
+/// Whether no kubeconfig has chosen this server.
+pub fn is_default(server: &str) -> bool {
+    server.trim_end_matches('/') == NO_KUBECONFIG
+}
+
 /// Reads the pods and the nodes, and queries all members.
 pub async fn facts(connection: &Connection, mut collector: Collector, clock: Instant) -> (Facts, Clients) {
     let began = Timestamp::now();
@@ -25,7 +35,7 @@ pub async fn facts(connection: &Connection, mut collector: Collector, clock: Ins
                 began,
                 access_errors: vec![AccessError {
                     reason: reason(connection, &error),
-                    hint: hint(&error, last.as_ref(), began),
+                    hint: hint(&connection.server, &error, last.as_ref(), began),
                 }],
                 ..Facts::default()
             };
@@ -63,13 +73,19 @@ pub fn reason(connection: &Connection, error: &kube::Error) -> String {
 }
 
 /// An API server whose etcd has no quorum returns timeouts or Forbidden.
-fn hint(error: &kube::Error, last: Option<&LastLook>, now: Timestamp) -> String {
+fn hint(server: &str, error: &kube::Error, last: Option<&LastLook>, now: Timestamp) -> String {
     let flags = match last {
         Some(last) => format!(
             "re-run with --ssh --sudo, which connects to {} (seen {} ago)",
             last.names(),
             last.age(now)
         ),
+        None if is_default(server) => {
+            return format!(
+                "{NAME_A_KUBECONFIG}; on a control plane node, run '{}'",
+                ssh_command(&[])
+            );
+        }
         None => format!(
             "'{}' tries the host of the API server; behind a load balancer, re-run with --sudo --ssh-host=NODE=ADDRESS for each \
              control plane node",

@@ -28,8 +28,6 @@ use crate::{
     options::Options,
 };
 
-/// Where kubectl connects to without a kubeconfig.
-const NO_KUBECONFIG: &str = "http://localhost:8080";
 /// The second login of an operation gets so many times the limit.
 const SECOND_LOGIN: u32 = 4;
 
@@ -161,7 +159,7 @@ cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF 
             .server()
             .unwrap_or_default()
             .trim_end_matches('/')
-            .trim_start_matches(NO_KUBECONFIG);
+            .trim_start_matches(api_server::NO_KUBECONFIG);
         if let Some(host) = self.hosts.this_node()
             && host.succeed(BELONGS, server.as_bytes(), self.limit).await.is_ok()
         {
@@ -320,9 +318,13 @@ cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF 
         }
         let host = self.server().and_then(|server| parse(server, true).ok());
         let nodes = host.map(|endpoint| (endpoint.host.clone(), endpoint.host));
-        let hint =
-            "name all control plane nodes with --ssh-host=NODE=ADDRESS; only the host of the API server is known";
-        (nodes.into_iter().collect(), hint.to_owned())
+        let name_all = "name all control plane nodes with --ssh-host=NODE=ADDRESS";
+        let hint = if self.server().is_some_and(api_server::is_default) {
+            format!("{}, or {name_all}", api_server::NAME_A_KUBECONFIG)
+        } else {
+            format!("{name_all}; only the host of the API server is known")
+        };
+        (nodes.into_iter().collect(), hint)
     }
 
     /// Pods on nodes that SSH does not reach, through the API server.
