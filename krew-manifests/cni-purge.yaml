@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: cni-purge
 spec:
-  version: v0.5.0
+  version: v0.6.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Remove, repair or replace a CNI
   description: |
@@ -23,20 +23,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-cni-purge_v0.5.0_linux_amd64.tar.gz
-    sha256: c39940a7a0b98d60f58878b73f0516f6339ee7218058fb6ca01a24dd6e7a5c99
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-cni-purge_v0.6.0_linux_amd64.tar.gz
+    sha256: 46774b3c68518476a6e92de91c9258394bc0590b2c50c8e1806b7074005e6585
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-cni-purge_v0.5.0_linux_arm64.tar.gz
-    sha256: c7aa28bd590b5b7667ed9d9b7dda5663f7d3282ba7c40bd2606260b43ca1cd04
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-cni-purge_v0.6.0_linux_arm64.tar.gz
+    sha256: c270fc5b1279171f089cf78a872f2f13762eef7fbf9ded5f269557c5e636df0e
     bin: kubectl-cni_purge
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-cni-purge_v0.5.0_windows_amd64.tar.gz
-    sha256: 135b63b5df5558b77a54d677f92ba907c239d57d59e8ba4d1c98a13d50aa396f
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-cni-purge_v0.6.0_windows_amd64.tar.gz
+    sha256: c9fa95a4cfd2d3432f5e19ff11d749f7945d53382b01b3dd7b993a5100ee18d0
     bin: kubectl-cni_purge.exe

@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: etcd-status
 spec:
-  version: v0.5.0
+  version: v0.6.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Check, change and recover etcd safely
   description: |
@@ -27,20 +27,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-etcd-status_v0.5.0_linux_amd64.tar.gz
-    sha256: bfb570382669e0d79f0bf2f4083c58d09a970c97cb692810ea6073db61c51fbe
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-etcd-status_v0.6.0_linux_amd64.tar.gz
+    sha256: b416f1eb268953b402b8b6205c7b317eb064da09106a67cfd30a093c29c12cbc
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-etcd-status_v0.5.0_linux_arm64.tar.gz
-    sha256: 596abc3f4dda53ce06f8917871b119e28741a11de9b811c08208130bc4833c05
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-etcd-status_v0.6.0_linux_arm64.tar.gz
+    sha256: 76c254d5ec5651fa1d2e7e352281eda262d0584ecbca00d8a47b857741c3b2c0
     bin: kubectl-etcd_status
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-etcd-status_v0.5.0_windows_amd64.tar.gz
-    sha256: bc592b0dcc52881c67a48b738cd12a02ac2dd0e72411df4c79816550a9e44c04
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-etcd-status_v0.6.0_windows_amd64.tar.gz
+    sha256: 617f8c4e7d8575100817d1cdc684dcf7f6618d1550b0ef142d9747aeb46c7d3a
     bin: kubectl-etcd_status.exe

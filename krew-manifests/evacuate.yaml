@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: evacuate
 spec:
-  version: v0.5.0
+  version: v0.6.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Empty a node safely and fast
   description: |
@@ -24,20 +24,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-evacuate_v0.5.0_linux_amd64.tar.gz
-    sha256: 415fb1cf807677e9ec9dd588b5970f1279c18c8434307797b3c13eb8345b9e3f
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-evacuate_v0.6.0_linux_amd64.tar.gz
+    sha256: 4ff45bf16801c219d4c05f450180d2f95830baf5825ba54aecc36545acced211
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-evacuate_v0.5.0_linux_arm64.tar.gz
-    sha256: 7579b18dc58602001af4d33635bf87306432ce3a9290f4c7acc9f436c51357c9
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-evacuate_v0.6.0_linux_arm64.tar.gz
+    sha256: dd6a831af519f422de896ba93b72cba395c3cc883095c9affca8911c2d60a9cb
     bin: kubectl-evacuate
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-evacuate_v0.5.0_windows_amd64.tar.gz
-    sha256: 63e3b07bb9a1f2ac87992de619068d68138d84ff20f8541776850ef03d6eb3fe
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-evacuate_v0.6.0_windows_amd64.tar.gz
+    sha256: 12189c8d1799ec6652a6bda649450ac89f30cf691c8c4b9745a7294ae3c93073
     bin: kubectl-evacuate.exe

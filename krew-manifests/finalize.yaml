@@ -4,7 +4,7 @@ kind: Plugin
 metadata:
   name: finalize
 spec:
-  version: v0.5.0
+  version: v0.6.0
   homepage: https://github.com/kubectl-upkeep/kubectl-upkeep
   shortDescription: Explain and fix stuck deletions
   description: |
@@ -20,20 +20,20 @@ spec:
       matchLabels:
         os: linux
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-finalize_v0.5.0_linux_amd64.tar.gz
-    sha256: 5472c0d239d9974ab4cb8f7e3a66dcd5d7ead97ee4d7108cdcb84d2ed861ff45
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-finalize_v0.6.0_linux_amd64.tar.gz
+    sha256: 049bcb7390fa48925d0e517747b54443c6a6791cb7e7051e9c8b5fc6c179b7d9
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: linux
         arch: arm64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-finalize_v0.5.0_linux_arm64.tar.gz
-    sha256: 396cb81a932b069c7f2aa648e78715888af9fa7df04ef46dabff6f032a748a36
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-finalize_v0.6.0_linux_arm64.tar.gz
+    sha256: 5bd46a2cee08fc14a8beda5fbe012766902f72b54fb03661493e516deff95962
     bin: kubectl-finalize
   - selector:
       matchLabels:
         os: windows
         arch: amd64
-    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.5.0/kubectl-finalize_v0.5.0_windows_amd64.tar.gz
-    sha256: 5b6a49eb318e0bd533d3bb9d5407f703b1026ae125000c08486bf6e772cbe38b
+    uri: https://github.com/kubectl-upkeep/kubectl-upkeep/releases/download/v0.6.0/kubectl-finalize_v0.6.0_windows_amd64.tar.gz
+    sha256: 13350180241ed300d545f83199959e0875b424d771f2b7758c001a910c60d518
     bin: kubectl-finalize.exe
