@@ -57,6 +57,8 @@ mod restore;
 mod rights;
 #[path = "finalize/scan.rs"]
 mod scan;
+#[path = "finalize/stops.rs"]
+mod stops;
 #[path = "finalize/stored.rs"]
 mod stored;
 #[path = "finalize/surprises.rs"]

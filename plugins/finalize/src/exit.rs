@@ -20,6 +20,11 @@ pub enum End {
         /// Whether the run has changed something before.
         changed: bool,
     },
+    /// No backup can be saved, so no further change is made.
+    CannotSave {
+        /// Whether the run has changed something before.
+        changed: bool,
+    },
     /// No step that is allowed would help.
     Stuck,
     /// `--timeout` is over.
@@ -33,8 +38,11 @@ impl End {
         match self {
             Self::Gone | Self::Explained => Exit::Done,
             Self::WouldFail => Exit::Failed,
-            Self::NotDeleted | Self::Refused | Self::Declined { changed: false } => Exit::Refused,
-            Self::Declined { changed: true } | Self::Stuck => Exit::Incomplete,
+            Self::NotDeleted
+            | Self::Refused
+            | Self::Declined { changed: false }
+            | Self::CannotSave { changed: false } => Exit::Refused,
+            Self::Declined { changed: true } | Self::CannotSave { changed: true } | Self::Stuck => Exit::Incomplete,
             Self::TimedOut => Exit::Deadline,
             Self::Signal(exit) => exit,
         }

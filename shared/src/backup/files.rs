@@ -52,6 +52,26 @@ pub fn write_whole(path: &Path, content: &[u8]) -> Result<()> {
     sync_folder(path)
 }
 
+/// Checks that the user could create this folder, and write so many bytes there.
+pub fn check_room(folder: &Path, bytes: usize) -> Result<()> {
+    let existing: &Path = folder.ancestors().find(|path| path.exists()).unwrap_or(folder);
+    if !existing.is_dir() {
+        return Err(std::io::ErrorKind::NotADirectory.into());
+    }
+    #[cfg(unix)]
+    {
+        rustix::fs::access(existing, rustix::fs::Access::WRITE_OK)?;
+        let disk = rustix::fs::statvfs(existing)?;
+        // Some file systems report no size at all.
+        if disk.f_blocks > 0 && disk.f_bavail.saturating_mul(disk.f_frsize) < bytes as u64 {
+            return Err(rustix::io::Errno::NOSPC.into());
+        }
+    }
+    #[cfg(not(unix))]
+    let _ = bytes;
+    Ok(())
+}
+
 /// Adds a line to a file.
 pub fn append(path: &Path, line: &str) -> Result<()> {
     let mut file = private().append(true).create(true).open(path)?;

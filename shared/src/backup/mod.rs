@@ -72,6 +72,27 @@ impl Backup {
         make_folder(&self.folder).map_err(|e| self.failed().caused_by(e))
     }
 
+    /// As [`Backup::prepare`], and also shows by a trial that the disk takes so many objects.
+    ///
+    /// # Errors
+    /// Also if the disk or a quota is full.
+    pub fn prepare_for(&self, objects: usize) -> Result<()> {
+        self.prepare()?;
+        let trial: PathBuf = self.folder.join("trial");
+        let written = files::write_whole(&trial, &vec![b' '; room_for(objects)]);
+        drop(std::fs::remove_file(&trial));
+        written.map_err(|e| self.failed().caused_by(e))
+    }
+
+    /// What [`Backup::prepare_for`] would find, as far as a dry run can tell without a write.
+    ///
+    /// # Errors
+    /// The same.
+    pub fn check_for(&self, objects: usize) -> Result<()> {
+        self.check_owner()?;
+        files::check_room(&self.folder, room_for(objects)).map_err(|e| self.failed().caused_by(e))
+    }
+
     /// The path.
     pub fn folder(&self) -> &Path {
         &self.folder
@@ -177,8 +198,13 @@ impl Backup {
 
     fn failed(&self) -> Error {
         Error::failed(format!("cannot save backups in {}", self.folder.display()))
-            .hint("set XDG_STATE_HOME to a writable folder")
+            .hint("free space there, or set XDG_STATE_HOME to a writable folder")
     }
+}
+
+/// In bytes. An object is saved in two forms, and a large pod has 30 KiB.
+fn room_for(objects: usize) -> usize {
+    objects.clamp(1, 1_000) * (64 << 10)
 }
 
 impl Drop for Backup {

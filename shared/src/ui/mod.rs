@@ -12,6 +12,7 @@ mod shell;
 mod sink;
 mod style;
 mod tables;
+mod terminal;
 mod text;
 mod version;
 mod waiting;

@@ -52,6 +52,7 @@ fn printer() -> Option<mpsc::Sender<Job>> {
 impl Sinks {
     pub(super) fn real() -> Self {
         Self {
+            area: MultiProgress::with_draw_target(super::terminal::draw_target()),
             printer: printer(),
             ..Self::default()
         }

@@ -105,7 +105,7 @@ impl Actions<'_> {
                 return Ok(());
             };
             let error = self.error(&refused);
-            let refusal = error.failure.as_ref().map(ApiFailure::refusal);
+            let refusal = error.failure.as_deref().map(ApiFailure::refusal);
             if !matches!(refusal, Some(Refusal::Conversion)) {
                 return Err(error);
             }

@@ -24,7 +24,7 @@ use kube::{
 use serde::Serialize;
 use serde_json::{Value, json};
 use upkeep::{
-    Error, Exit, Result,
+    Error, Result,
     backup::Backup,
     client::{Connection, Shallow},
     discovery::{Discovery, Kind},
@@ -66,20 +66,33 @@ pub struct Actions<'a> {
 pub struct ActionError {
     pub error: Error,
     /// If the API server has answered.
-    pub failure: Option<ApiFailure>,
+    pub failure: Option<Box<ApiFailure>>,
+    /// The backup or the journal could not be written, so the change was not requested.
+    pub is_unsaved: bool,
 }
 
 type Made = std::result::Result<(), ActionError>;
 
 impl ActionError {
+    fn unsaved(error: Error) -> Self {
+        Self {
+            is_unsaved: true,
+            ..Self::from(error)
+        }
+    }
+
     pub fn is_denial(&self) -> bool {
-        self.failure.as_ref().is_some_and(ApiFailure::is_denial)
+        self.failure.as_deref().is_some_and(ApiFailure::is_denial)
     }
 }
 
 impl From<Error> for ActionError {
     fn from(error: Error) -> Self {
-        Self { error, failure: None }
+        Self {
+            error,
+            failure: None,
+            is_unsaved: false,
+        }
     }
 }
 
@@ -124,7 +137,7 @@ impl Actions<'_> {
         let object = &original.object;
         let text = |field: &str| object["metadata"][field].as_str().unwrap_or_default();
         // Without a backup nothing is changed.
-        self.save(original).map_err(|error| error.with_exit(Exit::Refused))?;
+        self.save(original).map_err(ActionError::unsaved)?;
         let note = |result: &str| {
             self.backup.note(&Note {
                 time: Timestamp::now().to_string(),
@@ -136,7 +149,7 @@ impl Actions<'_> {
                 result,
             })
         };
-        note("requested")?;
+        note("requested").map_err(ActionError::unsaved)?;
         let made = self.change(fix, object, false).await;
         note(made.as_ref().map_or_else(|e| e.error.headline(), |()| "done"))?;
         made
@@ -260,7 +273,8 @@ impl Actions<'_> {
     fn error(&self, error: &kube::Error) -> ActionError {
         ActionError {
             error: self.connection.explain(error),
-            failure: matches!(error, kube::Error::Api(_)).then(|| ApiFailure::of(self.connection, error)),
+            is_unsaved: false,
+            failure: matches!(error, kube::Error::Api(_)).then(|| Box::new(ApiFailure::of(self.connection, error))),
         }
     }
 

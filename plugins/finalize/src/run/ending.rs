@@ -145,6 +145,10 @@ impl Run<'_> {
                 }
                 return Ok(exit);
             }
+            End::CannotSave { .. } => {
+                let text = format!("{target} is still held, because no change is made without a backup{unchanged}");
+                return Err(Error::new(exit, text));
+            }
             End::Signal(_) | End::Gone | End::NotDeleted | End::WouldFail => return Ok(exit),
         };
         Err(self.advise(Error::new(exit, text), diagnosis, later, attempts))

@@ -1,6 +1,7 @@
 //! One target: diagnose it, make the gentlest step that can help, and diagnose it again, until it is gone.
 
 mod advice;
+mod batch;
 mod consent;
 mod ending;
 mod fences;

@@ -9,7 +9,7 @@ use upkeep::{
     ui::{Ui, escape},
 };
 
-use super::{Run, Stop, unless_signalled};
+use super::{Run, Stop, batch::Batch, unless_signalled};
 use crate::{
     act::{ActionError, Actions, Original},
     diagnose::Lookup,
@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// How many changes are made at the same time.
-const AT_ONCE: usize = 8;
+pub(super) const AT_ONCE: usize = 8;
 /// How many of them are printed.
 const SHOWN: usize = 10;
 /// How many of them a question names.
@@ -62,7 +62,7 @@ fn question(steps: &[Step]) -> String {
     format!("{force}: {titles}{more} [{risk}]. Do you want to continue?")
 }
 
-type Tried = (Step, Result<Original, ActionError>);
+pub(super) type Tried = (Step, Result<Original, ActionError>);
 
 /// Has the API server try the steps.
 async fn try_all(steps: Vec<Step>, actions: &Actions<'_>) -> Vec<Tried> {
@@ -107,10 +107,11 @@ impl Run<'_> {
     ) -> Result<(), End> {
         let ui = self.context.ui;
         announce(ui, &steps, "");
-        let tried = unless_signalled(signals, try_all(steps, actions)).await?;
+        let trials = tokio::time::timeout(self.context.time_left(), try_all(steps, actions));
+        let tried = unless_signalled(signals, trials).await?.map_err(|_| End::TimedOut)?;
         let failures = tried
             .iter()
-            .filter_map(|(_, tried)| tried.as_ref().err()?.failure.as_ref());
+            .filter_map(|(_, tried)| tried.as_ref().err()?.failure.as_deref());
         if !History::may_proceed(failures) {
             for (step, tried) in tried {
                 if let Err(error) = tried {
@@ -119,17 +120,11 @@ impl Run<'_> {
             }
             return Ok(());
         }
-        let each = tried.into_iter().map(async |(step, tried)| {
-            let made = match tried {
-                Ok(original) => actions.apply(&step.fix, &original, &step.cause).await,
-                Err(error) => Err(error),
-            };
-            (step, made)
-        });
-        let made: Vec<_> = futures::stream::iter(each).buffered(AT_ONCE).collect().await;
-        let (mut is_changed, mut is_denied) = (false, false);
+        let Batch { made, end } = self.make_all(tried, actions, signals).await;
+        let (mut is_changed, mut is_denied, mut unsaved) = (false, false, None::<Error>);
         for (step, made) in made {
             match made {
+                Err(error) if error.is_unsaved => unsaved = Some(error.error),
                 Err(error) => {
                     is_denied |= error.is_denial();
                     failed(ui, step, error, history);
@@ -139,6 +134,13 @@ impl Run<'_> {
                     history.done(Attempt::new(step, Outcome::Done, Timestamp::now()));
                 }
             }
+        }
+        if let Some(error) = &unsaved {
+            ui.error(error);
+        }
+        let changed: bool = history.attempts().iter().any(Attempt::is_done);
+        if let Some(end) = end.or(unsaved.map(|_| End::CannotSave { changed })) {
+            return Err(end);
         }
         if is_changed && !is_denied {
             actions.nudge(self.target).await;
@@ -167,8 +169,11 @@ impl Run<'_> {
     }
 }
 
-fn failed(ui: &Ui, step: Step, ActionError { error, failure }: ActionError, history: &mut History) {
+fn failed(ui: &Ui, step: Step, ActionError { error, failure, .. }: ActionError, history: &mut History) {
     ui.warning(&escape(&error.to_string()));
     let outcome = Outcome::Failed(error.headline().to_owned());
-    history.failed(Attempt::new(step, outcome, Timestamp::now()), failure);
+    history.failed(
+        Attempt::new(step, outcome, Timestamp::now()),
+        failure.map(|boxed| *boxed),
+    );
 }
