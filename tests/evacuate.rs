@@ -47,6 +47,8 @@ mod questions;
 mod releases;
 #[path = "evacuate/removal.rs"]
 mod removal;
+#[path = "evacuate/replicas.rs"]
+mod replicas;
 #[path = "evacuate/reports.rs"]
 mod reports;
 #[path = "evacuate/rights.rs"]

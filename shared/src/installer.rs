@@ -52,6 +52,8 @@ pub enum Job {
     AddWorker,
     /// Joins a control plane node, with its member of etcd.
     AddControlPlane,
+    /// Makes another node the first of the control plane and of etcd. It has to precede the removal of such a node.
+    Demote,
     /// Issues the certificates of etcd and of its clients again.
     RenewEtcd,
     /// Creates etcd again from a survivor or a snapshot.
@@ -78,6 +80,7 @@ pub const KUBESPRAY: Installer = Installer {
             Job::Configure,
             "ansible-playbook -i INVENTORY -b cluster.yml --limit=NODE",
         ),
+        (Job::Demote, "ansible-playbook -i INVENTORY -b cluster.yml"),
         (
             Job::Remove,
             "ansible-playbook -i INVENTORY -b remove-node.yml -e node=NODE",
@@ -131,7 +134,17 @@ impl Installer {
             Some(format!("'{}'", line.replace("NODE", &quoted(node))))
         };
         let commands: Vec<String> = jobs.iter().map(command).collect::<Option<_>>()?;
-        Some(format!("with {}: {}", self.name, commands.join(", then ")))
+        // Without a key on its first node, Kubespray creates a new CA for etcd, and distributes it.
+        let order: String = match jobs {
+            [Job::Demote, ..] => format!(
+                "first move {node} to the end of the groups kube_control_plane and etcd in the inventory, or etcd gets a new CA; then "
+            ),
+            [Job::RestoreEtcd] => {
+                "first put a surviving node first in the groups kube_control_plane and etcd of the inventory, or etcd gets a new CA; then ".to_owned()
+            }
+            _ => String::new(),
+        };
+        Some(format!("{order}with {}: {}", self.name, commands.join(", then ")))
     }
 }
 
@@ -155,6 +168,17 @@ mod tests {
         let of = |paths: &[&str]| Installer::of(|path| paths.contains(&path)).name;
         assert_eq!(of(&[KUBESPRAY.certificates]), "kubeadm");
         assert_eq!(of(&[KUBESPRAY.certificates, KUBESPRAY.kubelet_flags]), "Kubespray");
+    }
+
+    #[test]
+    fn the_order_of_the_inventory_comes_before_a_command_that_could_replace_the_ca() {
+        for jobs in [&[Job::Demote, Job::Remove][..], &[Job::RestoreEtcd]] {
+            let hint: String = KUBESPRAY.hint(jobs, "cp1").unwrap_or_default();
+            assert!(
+                hint.starts_with("first ") && hint.contains("kube_control_plane and etcd"),
+                "{hint}"
+            );
+        }
     }
 
     #[test]

@@ -8,6 +8,7 @@ pub mod backup;
 pub mod checks;
 pub mod client;
 pub mod complete;
+pub mod conceal;
 pub mod deletion;
 pub mod discovery;
 pub mod endpoint;

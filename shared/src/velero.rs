@@ -8,19 +8,24 @@ use kube::{
     api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, PostParams},
 };
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::{
     Error, Exit, Result,
     args::{is_subdomain, parse_duration},
     client::{Connection, pages},
     error::{is_transient, status},
+    report::ObjRef,
     ui::{Ui, command, command_on, escape, foreign_flags, human_duration, list, plural, target_flags},
 };
 
 const LIMIT: Duration = Duration::from_secs(1_800);
 /// Velero writes its progress once a second.
 const POLL: Duration = Duration::from_millis(500);
+
+/// The annotations of a pod that list the volumes whose files Velero copies, and those that it leaves out.
+const COPIED: &str = "backup.velero.io/backup-volumes";
+const EXCLUDED: &str = "backup.velero.io/backup-volumes-excludes";
 
 /// The flags for a backup with Velero.
 #[derive(clap::Args, Debug, Clone, Default, PartialEq, Eq)]
@@ -49,9 +54,29 @@ pub struct Planned<'a> {
     backup: DynamicObject,
     namespace: &'a str,
     limit: Duration,
+    /// The pods that the run deletes, as `namespace/name`. Their emptyDir volumes are deleted with them.
+    leaving: BTreeSet<String>,
 }
 
 impl VeleroArgs {
+    /// As [`Self::plan`], for a run that evicts these pods.
+    ///
+    /// # Errors
+    /// As [`Self::plan`].
+    pub async fn plan_drain<'a>(
+        &'a self,
+        connection: &'a Connection,
+        pods: &[ObjRef],
+        ui: &Ui,
+    ) -> Result<Option<Planned<'a>>> {
+        let namespaces: BTreeSet<String> = pods.iter().filter_map(|pod| pod.namespace.clone()).collect();
+        let names = pods
+            .iter()
+            .map(|pod| format!("{}/{}", pod.namespace.as_deref().unwrap_or_default(), pod.name));
+        let planned: Option<Planned<'a>> = self.plan(connection, &namespaces, ui).await?;
+        Ok(planned.map(|planned| planned.before_evicting(names)))
+    }
+
     /// Checks that a Backup can be created, and says what it will contain. Nothing if none is wanted or needed.
     ///
     /// # Errors
@@ -102,15 +127,25 @@ impl VeleroArgs {
             backup,
             namespace,
             limit,
+            leaving: BTreeSet::new(),
         }))
     }
 }
 
 impl Planned<'_> {
+    /// Requires the backup to have the emptyDir volumes of these pods, each given as `namespace/name`.
+    #[must_use]
+    pub fn before_evicting(self, pods: impl IntoIterator<Item = String>) -> Self {
+        Self {
+            leaving: pods.into_iter().collect(),
+            ..self
+        }
+    }
+
     /// Creates the Backup and waits for it. Returns its name.
     ///
     /// # Errors
-    /// It is not Completed in time.
+    /// It is not Completed in time, or lacks data that the run would delete.
     pub async fn run(&self, ui: &Ui) -> Result<String> {
         let created = self.api.create(&PostParams::default(), &self.backup).await;
         let name = created.map_err(|error| self.connection.explain(&error))?.name_any();
@@ -141,7 +176,7 @@ impl Planned<'_> {
             "backup.velero.io/{name} completed: {} objects",
             last.progress.items_backed_up
         ));
-        self.count_volumes(&name, &last, ui).await;
+        self.check_volumes(&name, &last, ui).await?;
         if last.warnings > 0 {
             ui.warning(&format!("Velero has logged warnings about it: {}", last.warnings));
         }
@@ -150,19 +185,19 @@ impl Planned<'_> {
     }
 
     /// Velero skips a volume without a snapshot provider silently, and by default copies no files.
-    async fn count_volumes(&self, name: &str, status: &Status, ui: &Ui) {
+    async fn check_volumes(&self, name: &str, status: &Status, ui: &Ui) -> Result<()> {
         let (client, kind) = (
             &self.connection.client,
             ApiResource::from_gvk(&GroupVersionKind::gvk("velero.io", "v1", "PodVolumeBackup")),
         );
         let own = ListParams::default().labels(&format!("velero.io/backup-name={name}"));
         let copies = Api::<DynamicObject>::namespaced_with(client.clone(), self.namespace, &kind)
-            .list_metadata(&own)
+            .list(&own)
             .await;
         let saved: usize = status.volume_snapshots_completed
             + status.csi_volume_snapshots_completed
             + copies.as_ref().map_or(0, |list| list.items.len());
-        let mut volumes: BTreeSet<String> = BTreeSet::new();
+        let (mut volumes, mut deleted): (BTreeSet<String>, BTreeSet<String>) = Default::default();
         for namespace in self.backup.data["spec"]["includedNamespaces"]
             .as_array()
             .into_iter()
@@ -174,10 +209,35 @@ impl Planned<'_> {
                 async |page| pods.list(&page).await,
                 ListParams::default(),
                 500,
-                |_, pod| data_volumes(&pod),
+                |_, pod| Some((data_volumes(&pod)?, self.deleted_volumes(&pod))),
             )
             .await;
-            volumes.extend(found.into_iter().flatten().flatten());
+            for (all, own) in found.map_err(|error| self.connection.explain(&error))? {
+                volumes.extend(all);
+                deleted.extend(own);
+            }
+        }
+        for copy in copies.iter().flat_map(|list| &list.items) {
+            let text = |path: &str| copy.data.pointer(path).and_then(Value::as_str).unwrap_or_default();
+            if text("/status/phase") == "Completed" {
+                deleted.remove(
+                    &["/spec/pod/namespace", "/spec/pod/name", "/spec/volume"]
+                        .map(text)
+                        .join("/"),
+                );
+            }
+        }
+        if !deleted.is_empty() {
+            let why: String =
+                format!("the Velero backup {name} lacks data that this run would delete; nothing else was changed");
+            return Err(Error::refused(why)
+                .caused_by(format!(
+                    "it has no copy of these emptyDir volumes: {}",
+                    list(&deleted, 10)
+                ))
+                .hint(format!(
+                    "annotate each pod with {COPIED}=VOLUME, or with {EXCLUDED}=VOLUME if you do not need that data"
+                )));
         }
         let text = format!(
             "the backup has the data of {}{}",
@@ -196,6 +256,22 @@ impl Planned<'_> {
             )),
             false => ui.note(&text),
         }
+        Ok(())
+    }
+
+    /// The volumes that end with the eviction of this pod, except those that its owner keeps out of backups.
+    fn deleted_volumes(&self, pod: &Pod) -> Vec<String> {
+        let name: String = format!("{}/{}", pod.namespace().unwrap_or_default(), pod.name_any());
+        let phase: Option<&str> = pod.status.as_ref().and_then(|status| status.phase.as_deref());
+        if !self.leaving.contains(&name) || phase != Some("Running") {
+            return Vec::new();
+        }
+        let excluded: &str = pod.annotations().get(EXCLUDED).map_or("", String::as_str);
+        let volumes = pod.spec.iter().flat_map(|spec| spec.volumes.iter().flatten());
+        volumes
+            .filter(|volume| volume.empty_dir.is_some() && !excluded.split(',').any(|one| one == volume.name))
+            .map(|volume| format!("{name}/{}", volume.name))
+            .collect()
     }
 
     async fn follow(&self, name: &str, last: &mut Status, ui: &Ui) -> Result<()> {

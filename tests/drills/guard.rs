@@ -10,7 +10,7 @@ use crate::{
     site::{Site, until},
 };
 
-const MOVE: &str = "cni-purge calico --replace-with=cilium --sudo";
+const MOVE: &str = "cni-purge calico --replace-with=cilium --sudo --ignore-preflight-errors=Isolation,CalicoPolicies";
 const FIX: &str = "cni-purge doctor --fix --only=C02 --sudo";
 
 /// What gives a command work to do, the command, and the answer to its question.

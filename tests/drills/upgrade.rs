@@ -7,7 +7,7 @@ use std::{env, fs};
 use testsupport::Live;
 
 use crate::{
-    network::cilium::{REPLACE, assert_moved, prepare},
+    network::cilium::{HELM_IS_LEFT, REPLACE, assert_moved, prepare},
     nodes::{
         evacuate, kept,
         reboot::rebooting,
@@ -143,7 +143,11 @@ pub fn move_to_cilium(site: &Site) {
     site.spend("");
     prepare(site);
     let line: String = format!("cni-purge {REPLACE} --sudo");
-    begin(site, &line, "node/w1 labeled");
+    begin(
+        site,
+        "cni-purge calico --replace-with=cilium --yes --sudo",
+        "node/w1 labeled",
+    );
     record(
         site,
         "move.json",
@@ -151,6 +155,9 @@ pub fn move_to_cilium(site: &Site) {
             "kubectl -n kube-system get ciliumnodeconfig/kubectl-cni-purge ippool/kubectl-cni-purge-0 node/w1 -o json",
         ),
     );
-    site.run(&line).expect(0).says("connections: no difference");
+    site.run(&line)
+        .expect(4)
+        .says("connections: no difference")
+        .says(HELM_IS_LEFT);
     assert_moved(site);
 }

@@ -2,7 +2,7 @@
 
 use testsupport::{DEFAULT_TIMEOUT, ETCD, Etcd, program, wait_for};
 
-use crate::kit::{document, evidence_of, findings, left_out, look, row};
+use crate::kit::{command, document, evidence_of, findings, left_out, look, row};
 
 /// A voter that never started: `etcdctl endpoint health --cluster` reports healthy, but the next failure stops writes.
 #[test]
@@ -207,4 +207,24 @@ fn v1_3_4() {
     ran.expect(1).says("connection refused").says("WARN Q2");
     etcd.member(2).server.kill();
     look(&etcd, &[]).expect(1).says("LOST 0/3 (need 2)").says("CRIT Q1");
+}
+
+/// A status request can crash a member at the moment of its removal.
+#[test]
+fn a_watch_sends_no_status_request() {
+    let etcd = Etcd::start(&["etcd"; 3]);
+    etcd.wait_healthy();
+    let requests = || {
+        let metrics: String = etcd.member(1).page("/metrics").unwrap();
+        let mut lines = metrics
+            .lines()
+            .filter(|line| line.starts_with("grpc_server_started_total"));
+        lines.find(|line| line.contains("\"Status\"")).map(str::to_owned)
+    };
+    let before: Option<String> = requests();
+    let mut watch = testsupport::Live::start(command(&etcd, &["--watch"]));
+    watch.wait_for("OK 3/3");
+    etcd.member(3).server.kill();
+    watch.wait_for("AT RISK");
+    assert_eq!(requests(), before);
 }

@@ -3,12 +3,23 @@
 use std::{fs, os::unix::fs::MetadataExt as _};
 
 use serde_json::json;
+use sha2::{Digest as _, Sha256};
 use testsupport::{DEFAULT_TIMEOUT, Etcd, wait_for};
 use upkeep_etcd::snapshot::Contents;
 
 use crate::kit::*;
 
 on_each_release!(a_snapshot_with_and_without_a_quorum);
+
+/// What a member sends whose file has wrong numbers in its large pages: the checksum is right.
+fn with_damaged_page(snapshot: &[u8]) -> Vec<u8> {
+    let mut database: Vec<u8> = snapshot[..snapshot.len() - 32].to_vec();
+    let is_large_leaf = |page: &&mut [u8]| page[8..10] == [2, 0] && page[12..16] != [0; 4];
+    let pages = database.chunks_mut(4_096).filter(is_large_leaf);
+    pages.for_each(|page| page[..8].fill(0));
+    let checksum = Sha256::digest(&database);
+    [database, checksum.to_vec()].concat()
+}
 
 fn a_snapshot_with_and_without_a_quorum(release: &str) {
     let etcd = Etcd::start(&[release; 3]);
@@ -48,6 +59,7 @@ fn a_snapshot_with_and_without_a_quorum(release: &str) {
         .find(|byte| **byte == b'x')
         .unwrap() = b'y';
     for (bytes, why) in [
+        (&with_damaged_page(&whole)[..], "of its database is damaged"),
         (&changed[..], "its checksum is wrong"),
         (&whole[..whole.len() - 32], "it has no checksum"),
         (&whole[..9_000], "incomplete"),

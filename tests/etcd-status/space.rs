@@ -134,3 +134,17 @@ fn writes_resume_if_live_data_leave_some_room() {
         .says("cause: events: 55 MB in 1100 objects");
     assert!(etcd.put("k", "v"));
 }
+
+/// A crash during the defragmentation can damage the data of this release.
+#[test]
+fn an_old_release_is_defragmented_after_a_snapshot() {
+    let etcd = full(&["etcd-3.5.5"]);
+    let state = tempfile::tempdir().unwrap();
+    let mut recover = command(&etcd, &["recover", "--yes"]);
+    recover.env("XDG_STATE_HOME", state.path());
+    let ran = run(recover).expect(0);
+    let (saved, changed) = (ran.stdout.find("snapshot saved"), ran.stdout.find("defragmented"));
+    assert!(saved.is_some() && saved < changed, "{}", ran.text());
+    let file = ran.stderr.split_whitespace().find(|word| word.ends_with("/etcd.db"));
+    run(plain(&["snapshot", "verify", file.unwrap()])).expect(0);
+}

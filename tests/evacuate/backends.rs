@@ -120,7 +120,7 @@ fn after_a_failed_surge_such_a_pod_stays() {
     );
     wait_for("the quota", DEFAULT_TIMEOUT, || (!admits_pods(&place.ns)).then_some(()));
     place
-        .evacuate(&["--surge", "--force"])
+        .evacuate(&["--surge", "--allow-outage"])
         .expect(4)
         .says("its surge failed");
     assert!(place.ns.pods_on(&place.node)[0].starts_with("guard-"));
@@ -160,8 +160,8 @@ fn the_other_pods_stay_if_its_replacement_is_not_ready() {
 #[test]
 fn a_webhook_without_room_leaves_last() {
     let place = guarded("last-hook", 1, &["web"], |node| Shape::new().only(node));
-    place.evacuate(&["--dry-run=client"]).expect(0).says("evict last");
-    place.evacuate(&["--order=priority"]).expect(0);
+    place.evacuate(&["--dry-run=client"]).expect(3).says("evict last");
+    place.evacuate(&["--order=priority", "--allow-outage"]).expect(0);
     wait_all_on(&place.ns, &place.other, 2);
 }
 

@@ -459,7 +459,7 @@ fn bad_rights_are_named_before_anything_is_done() {
     "#);
     // evacuate requires only the permissions that this run needs.
     let config = cluster.user_kubeconfig("badrights-fine", &rights(&["delete pods"]));
-    run(command_with(cluster, &config, &[&a])).expect(0);
+    run(command_with(cluster, &config, &[&a, "--allow-outage"])).expect(0);
 }
 
 #[test]

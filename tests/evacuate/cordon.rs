@@ -34,7 +34,12 @@ fn only_nodes(ran: &mut Ran) {
     ran.stdout = node_lines(ran).iter().map(|line| format!("{line}\n")).collect();
 }
 
-const GIVE_UP: [&str; 3] = ["--on-blocked=wait", "--timeout=2s", "--uncordon-on-abort"];
+const GIVE_UP: [&str; 4] = [
+    "--allow-outage",
+    "--on-blocked=wait",
+    "--timeout=2s",
+    "--uncordon-on-abort",
+];
 
 #[test]
 fn c01_node_as_kubectl_prints_it() {
@@ -64,6 +69,7 @@ fn c02_uncordons_for_real() {
     --- stderr
     Warning: budget c02/web-0 (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (c02/web-0-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
+    Note: Deployment c02/web-0 has only one replica, so it is down until its replacement is Ready: c02/web-0-HASH
     c02-a: not drained in TIME; 0 pods gone; 1 pod remaining
     NODE   REMAINING POD   STATE   REASON
     c02-a   c02/web-0-HASH   Blocked   healthy pods 1, required 1: budget web-0
@@ -166,6 +172,7 @@ fn c07_node_that_is_deleted_meanwhile() {
     --- stderr
     Warning: budget c07/web-0 (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (c07/web-0-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
+    Note: Deployment c07/web-0 has only one replica, so it is down until its replacement is Ready: c07/web-0-HASH
     error: unable to drain node "c07-a": the Node object was deleted
     c07-a: not drained in TIME; 0 pods gone; 1 pod remaining
     NODE   REMAINING POD   STATE   REASON

@@ -74,6 +74,7 @@ fn a_step_of_the_caller_on_each_empty_node() {
     let place = Place::new("outside");
     place.ns.deployment("web", 2, &Shape::new().prefers(&place.node));
     place.ns.wait_pods_ready(2);
+    place.ns.nodes(["c"]);
     let found = Rc::new(RefCell::new(Vec::new()));
     let step = Step {
         cluster: place.cluster(),

@@ -37,16 +37,20 @@ fn help_of_all_flags() {
               Also evict pods that nothing re-creates; they, or their Job, are saved first
 
               These are pods without a controller, pods of a DaemonSet that no longer exists, and pods
-              whose Job fails without them. Also the last replicas of a workload whose new pods the API
-              server denies; these are not saved
+              whose Job fails without them
 
           --delete-emptydir-data[=<BOOL>]
               Also evict pods that use emptyDir volumes; the data in these volumes is lost
 
-          --require-room[=<BOOL>]
-              Refuse before the cordon if the last Ready replica of a workload fits on no other node
+          --allow-outage[=<BOOL>]
+              Accept that workloads are down, and do not keep their last Ready pods until replacements
+              are Ready
 
-              Without this flag that is a warning, because an autoscaler may add a node
+              Without this flag, evacuate asks before an outage that it foresees, and refuses if there
+              is no terminal
+
+          --require-room[=<BOOL>]
+              Refuse an outage without asking, and also refuse if the room on other nodes cannot be read
 
           --ignore-daemonsets[=<BOOL>]
               Accepted for compatibility with kubectl drain: pods of DaemonSets always stay
@@ -76,7 +80,7 @@ fn help_of_all_flags() {
               With --uncordon: restore every node that an evacuation has changed
 
       -y, --yes[=<BOOL>]
-              Answer yes to every question, except whether a machine is powered off
+              Answer yes to every question, except about an outage or whether a machine is powered off
 
           --grace-period <SECONDS>
               Seconds that each pod gets to terminate; if negative, the pod's own grace period applies
@@ -128,8 +132,8 @@ fn help_of_all_flags() {
               evicted too. Without a value, only --timeout limits the wait
 
           --surge[=<BOOL|force>]
-              If a budget can never allow an eviction, scale the Deployment up temporarily to replace
-              its pods
+              Scale a Deployment up temporarily if it would be down, or if its budget can never allow an
+              eviction
 
               evacuate scales the Deployment up (and raises the limits of its autoscaler) and waits
               until as many new pods are Ready on other nodes. Then it scales the Deployment back down,
@@ -185,6 +189,9 @@ fn help_of_all_flags() {
           --wait-replacements <DURATION>
               When a node is empty, wait up to this long until the replacement pods are Ready
 
+              This also limits how long the last Ready pod of a workload waits for a replacement, which
+              is otherwise 5m
+
           --parallel <N>
               Number of nodes to empty at the same time
 
@@ -237,7 +244,7 @@ fn help_of_all_flags() {
               Join the machine of a deleted or broken kubeadm node again
 
           --prune-images[=<BOOL>]
-              Remove unused container images; no pod is evicted
+              Remove unused container images; no pod is evicted. With --repair: only from a full disk
 
           --if-needed[=<BOOL>]
               With --reboot: only nodes whose system asks for a reboot
@@ -252,12 +259,11 @@ fn help_of_all_flags() {
               With --rejoin: join as a control plane node, if the cluster no longer shows the role
 
           --keep-image <PATTERN>
-              With --prune-images or --repair: keep images with such a name, where * is any text; can be
-              repeated
+              With --prune-images: keep images with such a name, where * is any text; can be repeated
 
           --ignore-preflight-errors <CHECK>
-              Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint,
-              Discovery, Diagnosis, Kured, or a check of kubeadm join
+              Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint, Quorum,
+              ReturnedPods, Discovery, Diagnosis, Kured, or a check of kubeadm join
 
           --step-timeout <DURATION>
               Time limit for each step after the drain, such as the return of a node [default: 15m]
@@ -368,7 +374,7 @@ fn help_of_all_flags() {
       kubectl evacuate node1 --reason='disk swap' --exclude-lb
       kubectl evacuate node1 --uncordon
 
-      # Where a budget can never allow an eviction, scale the Deployment up temporarily
+      # Scale Deployments up temporarily, so that even a single replica moves without a gap
       kubectl evacuate node1 --surge
 
       # Remove the pods and detach the volumes of a node whose machine is definitely powered off

@@ -132,7 +132,7 @@ macro_rules! assert_run {
 }
 
 /// Sorts lists in parentheses: pods of several workloads are listed in the order of their UIDs, which are random. Leaves
-/// out the progress that a run prints every 30 seconds, because it depends on how busy the machine is.
+/// out the progress that a run prints every 30 seconds and its waits for a Ready pod, which depend on how busy the machine is.
 pub fn ordered(text: impl AsRef<str>) -> String {
     let list = regex::Regex::new(r"\(([-a-z0-9/]+(?:, [-a-z0-9/]+)+)\)").unwrap();
     let sorted = |found: &regex::Captures<'_>| {
@@ -140,7 +140,8 @@ pub fn ordered(text: impl AsRef<str>) -> String {
         names.sort_unstable();
         format!("({})", names.join(", "))
     };
-    let progress = regex::Regex::new(r"(?m)^after [0-9][0-9a-z]*: .*\n").unwrap();
+    let progress =
+        regex::Regex::new(r"(?m)^(after [0-9][0-9a-z]*:|node/\S+: waiting for a(nother)? Ready pod) .*\n").unwrap();
     let text = progress.replace_all(text.as_ref(), "");
     list.replace_all(&text, sorted).into_owned()
 }

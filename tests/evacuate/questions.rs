@@ -9,22 +9,7 @@ use crate::{fence::kit::Dead, kit, place::Place};
 
 /// The output of a run on a terminal, with this input.
 pub fn typed(command: &Command, answer: &str) -> String {
-    let words = std::iter::once(command.get_program()).chain(command.get_args());
-    let words: Vec<String> = words.map(|word| format!("'{}'", word.to_str().unwrap())).collect();
-    let mut script = Command::new("script");
-    script
-        .env_clear()
-        .envs(command.get_envs().filter_map(|(key, value)| Some((key, value?))))
-        .env("TERM", "dumb")
-        .args([
-            "--quiet",
-            "--return",
-            "--echo=never",
-            "--command",
-            &words.join(" "),
-            "/dev/null",
-        ])
-        .stdin(Stdio::piped());
+    let mut script: Command = testsupport::on_terminal(command, "dumb");
     let mut child = script.stdout(Stdio::piped()).spawn().unwrap();
     let mut input = child.stdin.take().unwrap();
     std::io::Write::write_all(&mut input, answer.as_bytes()).unwrap();
@@ -52,6 +37,7 @@ fn questions_before_pods_are_forced() {
     eviction at all (asks/web-HASH)
       hint: re-run with --surge=force to scale Deployments up temporarily; otherwise evacuate deletes pods blocked for 10m
       (sooner if --timeout is close), bypassing the budget
+    Note: Deployment asks/web has only one replica, so it is down until its replacement is Ready: asks/web-HASH
     Pods of asks-a that a budget blocks for 10m will be deleted, bypassing the budget (up to 1 pod). With --timeout=60m,
     they may be deleted earlier. Do you want to continue? (y/N): error: cancelled; nothing was changed
     --- exit Some(3)
@@ -61,6 +47,7 @@ fn questions_before_pods_are_forced() {
       (sooner if --timeout is close), bypassing the budget
     Warning: the kubelet of node/asks-a is running: when it restarts, it registers the node again, without the cordon
       hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
+    Note: Deployment asks/web has only one replica, so it is down until its replacement is Ready: asks/web-HASH
     node/asks-a will be emptied and deleted from the cluster. Do you want to continue? (y/N): error: cancelled; nothing was changed
     --- exit Some(3)
     Warning: budget asks/web (maxUnavailable 0) can never allow an eviction, however many pods run: this pod is deleted,

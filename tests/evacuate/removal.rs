@@ -43,8 +43,7 @@ fn b36_an_empty_node_is_removed() {
     b36   web-HASH   evict   30s   fits on 1 node
     Warning: the kubelet of node/b36-a is running: when it restarts, it registers the node again, without the cordon
       hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
-    Note: this run evicts all 2 Ready replicas of b36/web: b36/web-HASH, b36/web-HASH
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
+    Note: this run evicts all Ready replicas of ReplicaSet b36/web, and the last one waits for a Ready replacement: b36/web-HASH, b36/web-HASH
     Note: the run takes at most 30s (the longest grace period, of pod b36/web-HASH)
     Note: --delete first asks for confirmation; --yes confirms
     --- exit Some(0)
@@ -268,4 +267,18 @@ fn b24_a_kubelet_that_lives_on_is_named() {
       hint: 'kubectl apply -f SAVED' restores it
     --- exit Some(0)
     "#);
+}
+
+#[test]
+fn a_node_with_the_ebpf_mode_of_calico_is_not_deleted() {
+    let place = Place::new("ebpf");
+    let felix = json!({"name": "felix", "image": "calico", "env": [{"name": "FELIX_BPFENABLED", "value": "true"}]});
+    let agent = Shape::new().label("k8s-app", "calico-node");
+    place.ns.daemonset(
+        "calico-node",
+        &agent.spec(json!({"hostNetwork": true, "containers": [felix]})),
+    );
+    place.ns.wait_pods_ready(2);
+    place.evacuate(&["--delete", "--yes"]).expect(3).says("eBPF mode");
+    place.assert_untouched();
 }

@@ -51,8 +51,7 @@ fn rights_to_look() {
     node/rbac-look-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     rbac-look   web-HASH   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of rbac-look/web: rbac-look/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment rbac-look/web has only one replica, so it is down until its replacement is Ready: rbac-look/web-HASH
     Note: the run takes at most 30s (the longest grace period, of pod rbac-look/web-HASH)
     --- exit Some(0)
     ");

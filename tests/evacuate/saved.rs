@@ -112,6 +112,7 @@ fn saved_pods_come_back() {
     pod/web-HASH evicted
     --- stderr
     Warning: deleting Pods that declare no controller: savep/alone, savep/other
+    Note: ReplicaSet savep/web has only one replica, so it is down until its replacement is Ready: savep/web-HASH
     savep-a: drained in TIME; 3 pods gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate savep-a --uncordon'
     Note: the backup has 2 deleted objects: savep/alone, savep/other
@@ -204,7 +205,7 @@ fn saved_or_not_begun() {
     let place = Place::new("savex");
     place.ns.pod("alone", &Shape::new().on(&place.node));
     place.ns.wait_pods_ready(1);
-    let nowhere = Path::new("/proc/nowhere");
+    let nowhere = Path::new("/dev/null/nowhere");
     // A dry run has the same result as the run.
     let cases: [&[&str]; 4] = [
         &["--force"],
@@ -312,4 +313,18 @@ fn saved_or_not_moved() {
         panic!("{folders:?}")
     };
     assert_eq!(std::fs::read_dir(uid).unwrap().count(), 0, "no empty folder stays");
+}
+
+#[test]
+fn a_full_disk_refuses_the_run_before_any_eviction() {
+    let place = Place::new("saved-full");
+    place.ns.pod("bare", &Shape::new().on(&place.node));
+    place.ns.replicaset("web", 1, &Shape::new().prefers(&place.node));
+    place.ns.wait_pods_ready(2);
+    let command = place.command(place.cluster().kubeconfig(), &["--force"]);
+    run(testsupport::with_full_disk(&command))
+        .expect(3)
+        .says("cannot save backups")
+        .says("XDG_STATE_HOME");
+    place.assert_untouched();
 }

@@ -51,6 +51,12 @@ fn only_a_completed_backup_lets_pods_leave() {
     assert!(cluster.get("v1/Node", "", &node).unwrap()["spec"]["unschedulable"].is_null());
     set_mode("ReadWrite");
 
+    ns.pod("cache", &Shape::new().on(&empty).empty_dir());
+    ns.wait_pods_ready(2);
+    evacuate(cluster, &[&empty, "--velero", "--force", "--delete-emptydir-data"])
+        .expect(3)
+        .says("no copy of these emptyDir volumes: shop/cache/scratch");
+
     let user = cluster.user_with_roles(
         "operator",
         &["velero-backup", "evacuate-look", "evacuate-empty", "evacuate-lock"],

@@ -18,6 +18,12 @@ pub fn attaching<const N: usize>(ns: &Ns<'_>, suffixes: [&str; N]) -> [String; N
 
 /// Creates a ReplicaSet with one pod and a CSI volume on this node. Returns the name of the pod.
 pub fn with_volume(ns: &Ns<'_>, node: &str) -> String {
+    ns.replicaset("db", 1, &Shape::new().prefers(node).volume(exclusive_volume(ns)));
+    text(&ns.wait_pods_ready(1)[0]["metadata"]["name"])
+}
+
+/// Creates a CSI volume that only one node can use, and its claim. Returns the entry for a pod.
+pub fn exclusive_volume(ns: &Ns<'_>) -> Value {
     let cluster = ns.cluster();
     let claim = json!({"namespace": ns.name(), "name": "data", "kind": "PersistentVolumeClaim", "apiVersion": "v1"});
     cluster.create(json!({
@@ -35,9 +41,7 @@ pub fn with_volume(ns: &Ns<'_>, node: &str) -> String {
             "resources": {"requests": {"storage": "1Gi"}},
         },
     }));
-    let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "data"}});
-    ns.replicaset("db", 1, &Shape::new().prefers(node).volume(volume));
-    text(&ns.wait_pods_ready(1)[0]["metadata"]["name"])
+    json!({"name": "data", "persistentVolumeClaim": {"claimName": "data"}})
 }
 
 /// The VolumeAttachment of the volume of this namespace on one node.

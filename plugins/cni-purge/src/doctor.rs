@@ -56,6 +56,11 @@ impl Doctor<'_> {
         Ok(exit)
     }
 
+    /// A dry run creates no pod: with Flannel, a new pod even turns forwarding on.
+    fn is_dry_run(&self) -> bool {
+        self.cli.removal.dry_run() != upkeep::args::DryRun::None
+    }
+
     fn is_wanted(&self, id: &str) -> bool {
         let names = |ids: &[String]| ids.iter().any(|known| known == id);
         (self.cli.only.is_empty() || names(&self.cli.only)) && !names(&self.cli.skip)
@@ -126,7 +131,8 @@ impl Doctor<'_> {
             nodes: &Vec::from_iter(nodes),
             fresh: &[],
             // `--fix` alone creates nothing before its question.
-            starts_pods: self.cli.probe,
+            needs_each_node: false,
+            starts_pods: self.cli.probe && !self.is_dry_run(),
             beyond: Beyond::default(),
         };
         Ok(probe.run().await?.reached())
@@ -255,6 +261,7 @@ impl Doctor<'_> {
             nodes: &nodes,
             fresh,
             starts_pods,
+            needs_each_node: starts_pods || self.is_dry_run(),
             beyond: Beyond {
                 services: &survey.services,
                 outside: self.cli.probe_to.as_ref(),
@@ -275,7 +282,7 @@ impl Doctor<'_> {
     ) -> Result<Exit> {
         let mut extras = Extras { repairs, packets: None };
         if self.cli.probe && proof.is_none() {
-            proof = Some(self.probe(access, &[], true, &diagnosis.survey).await?);
+            proof = Some(self.probe(access, &[], !self.is_dry_run(), &diagnosis.survey).await?);
         }
         if let Some(report) = proof {
             diagnosis.findings.extend(report.findings);

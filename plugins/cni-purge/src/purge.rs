@@ -1,6 +1,7 @@
 //! Removes a CNI: reads everything, shows what will happen, asks, saves, removes, and checks the result.
 
 pub mod installed;
+mod never_restarted;
 mod remove;
 
 use k8s_openapi::jiff::Timestamp;
@@ -14,6 +15,7 @@ use upkeep::{
 };
 
 use self::installed::Installed;
+use self::never_restarted::NeverRestarted;
 use crate::{
     access::{self, Access},
     catalogue::Catalogue,
@@ -83,6 +85,19 @@ pub async fn remove(
         }
         _ => None,
     };
+    // The eviction of an installed CNI has its own rules for such pods.
+    let never_restarted: NeverRestarted = match connection.filter(|_| mode == Mode::Rescue) {
+        Some(connection) => NeverRestarted::read(connection, &preview).await?,
+        None => NeverRestarted::default(),
+    };
+    refuse(
+        title,
+        never_restarted
+            .refusal()
+            .filter(|_| !cli.removal.force)
+            .into_iter()
+            .collect(),
+    )?;
     // A node can have 50,000 rules, so only its compressed output is kept.
     for local in access
         .machines
@@ -106,6 +121,7 @@ pub async fn remove(
         removal: &removal,
         preview: &preview,
         installed: installed.as_ref(),
+        never_restarted: &never_restarted,
     };
     run.execute(objects.as_ref()).await
 }
@@ -158,6 +174,7 @@ pub struct Run<'a> {
     removal: &'a Removal<'a>,
     preview: &'a Preview,
     installed: Option<&'a Installed<'a>>,
+    never_restarted: &'a NeverRestarted,
 }
 
 impl Run<'_> {
@@ -171,6 +188,7 @@ impl Run<'_> {
         if dry_run == DryRun::None || !format.is_document() {
             render::preview::show(ui, format, preview);
             self.note_objects();
+            self.never_restarted.loss().inspect(|loss| ui.warning(&escape(loss)));
         }
         let is_local = |node: &str| self.access.host(node).is_some_and(|host| host.is_local());
         if let Some(plan) = preview
@@ -272,7 +290,12 @@ impl Run<'_> {
             None => "no-cluster".to_owned(),
         };
         let backup = Backup::new("cni-purge", &cluster, Timestamp::now())?;
-        backup.prepare().map_err(|error| error.with_exit(Exit::Refused))?;
+        backup
+            .prepare_for(preview.nodes.len())
+            .map_err(|error| error.with_exit(Exit::Refused))?;
+        self.never_restarted
+            .save(&backup)
+            .map_err(|error| error.with_exit(Exit::Refused))?;
         // Scripts clean single nodes side by side. The locks of the hosts are enough for that.
         if let Some(api) = api.filter(|_| preview.mode != Mode::NodesOnly && cli.nodes.is_empty()) {
             access::lock_network(permit, api, ui).await?;
@@ -281,7 +304,8 @@ impl Run<'_> {
             installed.prove_del(self).await?;
         }
         if let Some(velero) = velero {
-            velero.run(ui).await?;
+            let leaving = preview.uninstall.iter().flat_map(|first| first.pods.clone());
+            velero.before_evicting(leaving).run(ui).await?;
         }
         Ok(Some((permit, backup)))
     }

@@ -132,6 +132,8 @@ impl Remedy {
                 },
             ) => is_same(agent, other) && new == wanted,
             (Self::Evict(pods), Self::Evict(named)) => pods.iter().all(|pod| named.contains(pod)),
+            // A value can have become right by itself, while its file is still wrong.
+            (Self::Kernel(steps), Self::Kernel(shown)) => steps.iter().all(|step| shown.contains(step)),
             _ => self == confirmed,
         }
     }

@@ -76,5 +76,5 @@ pub struct Consent {
 pub struct Extras {
     pub renew_certs: bool,
     pub etcdutl: Option<String>,
-    pub keep_images: Vec<String>,
+    pub pruning: upkeep::images::Pruning,
 }

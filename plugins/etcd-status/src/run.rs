@@ -31,7 +31,10 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     let consent = cli.operation.consent();
     match cli.wanted()? {
         Wanted::Status => {
-            let access = open(cli, ui).await?;
+            let mut access = open(cli, ui).await?;
+            if cli.watch {
+                access.prepare_watch();
+            }
             let (facts, diagnosis) = status(cli, &access).await;
             render::show(ui, form, &facts, &diagnosis)?;
             match cli.watch {

@@ -5,16 +5,17 @@ use std::{collections::BTreeSet, rc::Rc, time::Duration};
 use k8s_openapi::api::core::v1 as core;
 use tokio::time::{Instant, sleep_until, timeout_at};
 use upkeep::{
-    Exit, Result,
+    Error, Exit, Result,
     output::Format,
     report::Finding,
+    signals::Signals,
     ui::{Ui, command, plural},
 };
 
 use crate::{
     drive::{Ended, saving::RunBackup},
     engine::{State, event::Outcome, states::NodeState},
-    facts::{Budget, Owner, Uid},
+    facts::{Budget, Owner, Uid, WorkloadName},
     gather::{Lists, obstacles, sandboxes},
     leftovers::leftovers,
     preflight::{capacity::Fit, preview::Preview},
@@ -26,7 +27,7 @@ use crate::{
 };
 
 /// In milliseconds. A StatefulSet creates a pod only after the old one is gone, which is when the run ends.
-const PAUSES: [u64; 4] = [50, 150, 400, 1_000];
+const PAUSES: [u64; 7] = [50, 150, 400, 1_000, 1_500, 2_000, 3_000];
 /// After the deadline, the cause of the wait is worth a delay: its lists take time on a distant or busy server.
 const FOR_CAUSES: Duration = Duration::from_secs(5);
 
@@ -46,6 +47,14 @@ pub struct After<'a> {
     pub is_part: bool,
 }
 
+/// Why replacements are missing.
+#[derive(Default)]
+struct Causes {
+    findings: Vec<Finding>,
+    /// The workloads that have no Ready pod, and no pod that only has to start.
+    down: Vec<WorkloadName>,
+}
+
 impl After<'_> {
     /// Reads the cluster once more, and reports how the run ended.
     ///
@@ -55,7 +64,6 @@ impl After<'_> {
         let Self {
             options, ui, preview, ..
         } = self;
-        let exit = ended.signal.unwrap_or_else(|| exit_of(ended.outcome));
         // After a signal or the deadline, the user waits for the end of the run. A healthy server responds fast.
         let patience = match (ended.signal, ended.outcome) {
             (Some(_), _) => Duration::ZERO,
@@ -65,22 +73,33 @@ impl After<'_> {
         let rows = state.node_rows();
         let removed = rows.iter().filter(|n| n.state == NodeState::Deleted);
         let removed: Vec<String> = removed.map(|n| n.name.clone()).collect();
-        let ((after, causes), left, failing) = futures::join!(
+        let reading = futures::future::join3(
             self.replacements(state, ended.outcome, patience),
             // A server that does not respond must not delay the end.
             tokio::time::timeout(patience, leftovers(&self.lists, &removed, patience / 2)),
             tokio::time::timeout(patience, sandboxes::failing(&self.lists, state.stopping(false))),
         );
-        let mut left = left.unwrap_or_default();
-        left.extend(failing.unwrap_or_default().into_values());
+        let mut signals = Signals::new();
+        let (signal, (after, causes), mut left, failing) = tokio::select! {
+            (found, left, failing) = reading => (ended.signal, found, left.unwrap_or_default(), failing.unwrap_or_default()),
+            exit = signals.next() => (Some(exit), Default::default(), Default::default(), Default::default()),
+        };
+        left.extend(failing.into_values());
         left.extend(self.saving.findings(|object| state.fate(object)));
+        let has_outage: bool = causes.down.iter().any(|name| state.is_expected_back(name));
+        let causes: Vec<Finding> = causes.findings;
+        let outcome: Outcome = match ended.outcome {
+            Outcome::Done if has_outage => Outcome::Incomplete,
+            outcome => outcome,
+        };
+        let exit = signal.unwrap_or_else(|| exit_of(outcome));
         let complete = after.is_some();
         let moves = render::moves::moves(state.departed(), &self.before, after.unwrap_or_default());
         match options.format {
             Format::Table => {}
             Format::Wide => render::report::show_moves(ui, &moves),
             Format::Json | Format::Yaml => {
-                let shown = document::of_run(preview, state, ended.outcome, exit, &moves);
+                let shown = document::of_run(preview, state, outcome, exit, &moves);
                 shown
                     .with_findings(&causes)
                     .with_findings(&left)
@@ -92,7 +111,7 @@ impl After<'_> {
                 for node in rows.iter().filter(|node| is_done(node.state)) {
                     ui.data(&format!("node/{}", node.name));
                 }
-                if ended.outcome == Outcome::Done && left.is_empty() && causes.is_empty() {
+                if outcome == Outcome::Done && left.is_empty() && causes.is_empty() {
                     return Ok(exit);
                 }
             }
@@ -110,6 +129,10 @@ impl After<'_> {
             render::report::show_way_back(ui, state);
         }
         render::preview::findings(ui, &left);
+        if outcome != ended.outcome {
+            let error = Error::new(exit, "the drain has caused an outage that you have not accepted");
+            ui.error(&error.hint("fix the cause above, or restore the node so that the pods can return"));
+        }
         Ok(exit)
     }
 
@@ -119,7 +142,7 @@ impl After<'_> {
         state: &State,
         outcome: Outcome,
         patience: Duration,
-    ) -> (Option<Vec<Candidate>>, Vec<Finding>) {
+    ) -> (Option<Vec<Candidate>>, Causes) {
         let evicted = state
             .departed()
             .iter()
@@ -141,7 +164,7 @@ impl After<'_> {
             });
         }
         let Some(pods) = listing.await else {
-            return (None, Vec::from_iter(unchecked(&owners)));
+            return (None, unchecked(&owners));
         };
         // After a step, pods can wait for the uncordon that follows.
         let sound: BTreeSet<&Uid> = render::moves::owners(&pods, |pod| pod.is_sound || self.has_step);
@@ -150,8 +173,8 @@ impl After<'_> {
         let doubtful: BTreeSet<&Uid> = self.in_doubt(state);
         owners
             .retain(|(Owner { uid, .. }, _)| !sound.contains(uid) || (doubtful.contains(uid) && !placed.contains(uid)));
-        let causes: Option<Vec<Finding>> = self.causes(&owners, Vec::new(), end).await;
-        (Some(pods), causes.unwrap_or_else(|| Vec::from_iter(unchecked(&owners))))
+        let causes: Option<Causes> = self.causes(&owners, Vec::new(), end).await;
+        (Some(pods), causes.unwrap_or_else(|| unchecked(&owners)))
     }
 
     /// The controllers of the pods for which preflight has found no room.
@@ -164,13 +187,13 @@ impl After<'_> {
     }
 
     /// Nothing if the pods cannot be read.
-    async fn causes(&self, owners: &BTreeSet<Placed<'_>>, budgets: Vec<&Budget>, end: Instant) -> Option<Vec<Finding>> {
+    async fn causes(&self, owners: &BTreeSet<Placed<'_>>, budgets: Vec<&Budget>, end: Instant) -> Option<Causes> {
         let namespaces: BTreeSet<&str> = owners
             .iter()
             .map(|(_, namespace)| *namespace)
             .chain(budgets.iter().map(|budget| budget.namespace.as_str()))
             .collect();
-        let (mut findings, mut pauses) = (None::<Vec<Finding>>, PAUSES.into_iter());
+        let (mut causes, mut pauses) = (None::<Causes>, PAUSES.into_iter());
         while let Ok(Ok((pods, workloads))) = timeout_at(end, obstacles::read(&self.lists, &namespaces, true)).await {
             let obstacles = self.preview.outages.obstacles.iter();
             let seen = Aftermath {
@@ -180,33 +203,36 @@ impl After<'_> {
                     .map(|(owner, why)| (owner.clone(), why.text.clone()))
                     .collect(),
             };
-            findings = Some(
-                budgets
-                    .iter()
-                    .filter_map(|budget| seen.of_budget(budget))
-                    .chain(seen.of_workloads(owners))
-                    .collect(),
-            );
+            let (of_workloads, down) = seen.of_workloads(owners);
+            let of_budgets = budgets.iter().filter_map(|budget| seen.of_budget(budget));
+            let findings: Vec<Finding> = of_budgets.chain(of_workloads).collect();
+            causes = Some(Causes { findings, down });
             let Some(pause) = pauses.next().filter(|_| !seen.is_settled(owners)) else {
                 break;
             };
             sleep_until(end.min(Instant::now() + Duration::from_millis(pause))).await;
         }
-        let mut findings: Vec<Finding> = findings?;
+        let mut causes: Causes = causes?;
         // A budget and its workload wait for the same pod.
         let mut named: BTreeSet<Option<String>> = BTreeSet::new();
-        findings.retain(|finding| named.insert(finding.hint.clone()) || finding.id == "workload-down");
-        Some(findings)
+        causes
+            .findings
+            .retain(|finding| named.insert(finding.hint.clone()) || finding.id == "workload-down");
+        Some(causes)
     }
 }
 
-fn unchecked(owners: &BTreeSet<Placed<'_>>) -> Option<Finding> {
+fn unchecked(owners: &BTreeSet<Placed<'_>>) -> Causes {
     let text: String = format!(
         "cannot read the new pods of {}, which may have none",
         plural(owners.len(), "workload")
     );
     let hint: String = format!("'{}' shows them", command("kubectl get pods", ["-A"]));
-    (!owners.is_empty()).then(|| Finding::warning("cannot-read", text).hint(hint))
+    let finding = (!owners.is_empty()).then(|| Finding::warning("cannot-read", text).hint(hint));
+    Causes {
+        findings: finding.into_iter().collect(),
+        down: Vec::new(),
+    }
 }
 
 fn exit_of(outcome: Outcome) -> Exit {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use upkeep::{
     Error, Result,
+    args::DryRun,
     report::Finding,
     ui::{Ui, human_duration, plural, rerun},
 };
@@ -19,7 +20,7 @@ use crate::{
     render,
     rules::{
         commands,
-        options::{OnBlocked, Options, PoweredOff},
+        options::{OnBlocked, OnOutage, Options, PoweredOff},
     },
 };
 
@@ -40,11 +41,34 @@ pub fn check_refusals(ui: &Ui, options: &Options, preview: &Preview) -> Result<(
         error = preview.fences.iter().fold(error, unconfirmed);
     }
     let hints = refusals.iter().filter_map(|f| f.hint.as_deref());
-    let error = hints.fold(error, Error::hint);
+    let mut error = hints.fold(error, Error::hint);
+    if let Some(hint) = way_to_accept(options, preview) {
+        error = error.hint(hint);
+    }
     match refusals.iter().all(|finding| finding.id == "job-fails") {
         true => Err(error.hint(format!("to evict these pods anyway, run '{}'", rerun(["--force"])))),
         false => Err(error),
     }
+}
+
+/// `None` if no outage is refused.
+pub fn way_to_accept(options: &Options, preview: &Preview) -> Option<&'static str> {
+    preview.outages.unaccepted(options).next()?;
+    match options.on_outage {
+        OnOutage::Refuse => Some("to accept the outage, re-run with --allow-outage"),
+        OnOutage::RequireRoom => Some("to accept the outage, replace --require-room with --allow-outage"),
+        OnOutage::Ask | OnOutage::Allow => None,
+    }
+}
+
+/// The findings above it have named the workloads. `--yes` does not answer it.
+pub fn outage_question(workloads: usize) -> Option<String> {
+    (workloads > 0).then(|| {
+        format!(
+            "{} will be down. Do you accept this outage?",
+            plural(workloads, "workload")
+        )
+    })
 }
 
 pub fn refused(preview: &Preview) -> Error {
@@ -56,10 +80,14 @@ pub fn refused(preview: &Preview) -> Error {
 /// # Errors
 /// They cannot be written.
 pub async fn place_to_save(options: &Options, preview: &Preview, saving: &RunBackup) -> Result<()> {
-    if !options.delete && !preview.saves() {
-        return Ok(());
-    }
-    let Err(error) = saving.prepare().await else {
+    let nodes: usize = if options.delete { preview.nodes.len() } else { 0 };
+    let objects: usize = nodes + preview.going().filter(|pod| pod.to_save.is_some()).count();
+    let checked: Result<()> = match options.dry_run {
+        _ if objects == 0 => Ok(()),
+        DryRun::None => saving.prepare(objects).await,
+        _ => saving.backup().await.and_then(|backup| backup.check_for(objects)),
+    };
+    let Err(error) = checked else {
         return Ok(());
     };
     let refused = refused(preview).caused_by(&error);
@@ -96,6 +124,9 @@ pub fn note_questions(ui: &Ui, options: &Options, preview: &Preview) {
             ));
         }
     }
+    if preview.outages.unaccepted(options).next().is_some() {
+        ui.note("the run first asks whether you accept the outage; --allow-outage accepts it");
+    }
     for (flag, _) in questions(options, preview).filter(|_| !options.yes) {
         ui.note(&format!("{flag} first asks for confirmation; --yes confirms"));
     }
@@ -118,6 +149,9 @@ pub fn questions(options: &Options, preview: &Preview) -> impl Iterator<Item = (
 pub fn ask(ui: &Ui, options: &Options, preview: &Preview) -> Result<()> {
     if options.powered_off == PoweredOff::Ask {
         preview.fences.iter().try_for_each(|fence| is_off(ui, fence))?;
+    }
+    if let Some(question) = outage_question(preview.outages.unaccepted(options).count()) {
+        ui.confirm_or_cancel(&question)?;
     }
     for (flag, question) in questions(options, preview) {
         if ui.must_confirm(options.yes, flag)? {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::StreamExt as _;
 use upkeep::{
-    Exit, Result,
+    Error, Exit, Result,
     args::DryRun,
     error::describe,
     report::{Finding, ObjRef, Severity},
@@ -42,7 +42,11 @@ pub async fn show(ui: &Ui, settings: &Settings, facts: &Facts, preview: &Preview
         Ok(()) => confirm::place_to_save(options, preview, &driver.saving).await.err(),
         Err(full) if is_document => Some(full),
         // The preview has already shown the reasons.
-        Err(_) => Some(confirm::refused(preview)),
+        Err(_) => Some(
+            confirm::way_to_accept(options, preview)
+                .into_iter()
+                .fold(confirm::refused(preview), Error::hint),
+        ),
     };
     if refused.is_none() && !is_document {
         note_announcements(ui, options);

@@ -41,11 +41,12 @@ pub use self::host::parse_machine;
 pub use self::{
     drive::{Then, lease::lease},
     engine::states::NodeState,
+    facts::WorkloadName,
     plan::{NodeResult, Plan, Run, plan},
     roll::Roll,
     rules::{
         filters::Allowed,
-        options::{OnBlocked, Options, PoweredOff, SurgeMode, WaitJobs},
+        options::{OnBlocked, OnOutage, Options, PoweredOff, SurgeMode, WaitJobs},
         pod_filter::{ChoosePods, PlacedPod, PodChoice, PodFilter, PodInfo},
     },
 };

@@ -34,7 +34,7 @@ use crate::{
     rules::{
         filters::Rules,
         jobs::Losses,
-        options::{OnBlocked, Options, Settings, Verb},
+        options::{OnBlocked, OnOutage, Options, Settings, Verb},
         pod_filter::{ChoosePods, PlacedPod, info},
     },
     time::{DRY_RUN, Time},
@@ -82,7 +82,7 @@ pub async fn plan(connection: &Connection, options: Options, ui: &Ui) -> Result<
 impl Plan {
     pub(crate) async fn make(
         connection: &Connection,
-        options: Options,
+        mut options: Options,
         choose: Option<ChoosePods<'_>>,
         me: &Identity,
         time: Time,
@@ -93,6 +93,9 @@ impl Plan {
             return Err(Error::usage("these options restore nodes, so there is nothing to plan"));
         }
         act_as(connection.agent.name);
+        if options.on_outage == OnOutage::Ask && !ui.is_stdin_tty() {
+            options.on_outage = OnOutage::Refuse;
+        }
 
         // managedFields show who has cordoned a node.
         let locks = Locks::new(&connection.with_managed_fields().client, me, &options.take_over);
@@ -128,10 +131,10 @@ impl Plan {
             let failing = async { Ok(gather::sandboxes::failing(&lists, stopping).await) };
             preview.findings.extend(time.reading(failing).await?.into_values());
         }
-        // A lock of another run comes first: it matters more than everything that this run would do.
-        preview
-            .findings
-            .sort_by_key(|f| (std::cmp::Reverse(f.severity), f.id != "claimed"));
+        if settings.options.on_outage == OnOutage::RequireRoom {
+            preview.findings.extend(preview.unchecked_room(&facts));
+        }
+        preview.judge_outages(&settings);
         let options = &settings.options;
         let targets = facts.targets.iter().map(|node| (node.name.clone(), node.clone()));
         let driver = Driver {
@@ -333,6 +336,9 @@ impl Plan {
             ..
         } = self;
         settings.has_step = then.is_some();
+        // Without consent to each of them, the confirmation would have failed.
+        let foreseen = preview.outages.foreseen.keys().cloned();
+        settings.options.accepted_outages.extend(foreseen);
         driver.then = then;
         let plan = preflight::plan::plan(&facts, &settings, &preview);
         // Frees memory: from here on, only the state of the engine is needed.
@@ -437,12 +443,12 @@ async fn rights(connection: &Connection, preview: &Preview, settings: &Settings,
     access::require(connection, rights, &preview.nodes, &namespaces).await
 }
 
-/// The findings to show before the run starts: warnings, and the pods that stay.
+/// The findings to show before the run starts: warnings, single replicas, and the pods that stay.
 fn important(preview: &Preview) -> impl Iterator<Item = &Finding> {
     let left = preview.pods.iter().filter(|p| !p.verdict.goes);
     let why: BTreeSet<&str> = left.flat_map(|p| &p.verdict.reasons).map(|r| r.id).collect();
     let findings = preview.shown();
-    findings.filter(move |f| f.severity >= Severity::Warning || why.contains(f.id))
+    findings.filter(move |f| f.severity >= Severity::Warning || f.id == "only-replica" || why.contains(f.id))
 }
 
 /// The options, with what depends on the cluster.

@@ -24,20 +24,14 @@ use crate::{
     facts::evacuation::Evacuation,
     gather::Lists,
     plan::{NodeResult, Plan, Run},
-    rules::{options::Options, pod_filter::ChoosePods},
+    rules::{
+        options::{OnOutage, Options},
+        pod_filter::ChoosePods,
+    },
     time::Time,
 };
 
 type StepResult = std::result::Result<(), String>;
-
-/// How the batches are drained, besides [`Roll::options`].
-#[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Manner {
-    /// See [`Roll::run_part`].
-    pub is_part: bool,
-    /// `--require-room`, checked again before each batch.
-    pub requires_room: bool,
-}
 
 /// Work on empty nodes. Only one batch is cordoned at a time.
 pub struct Roll<'a> {
@@ -54,12 +48,22 @@ pub struct Roll<'a> {
 }
 
 impl Roll<'_> {
-    /// The plan for all nodes together, for a preview. It judges capacity as if all were cordoned at once.
+    /// The plan for all nodes together, for a preview. Its outages are those of the single batches, because only one
+    /// batch is cordoned at a time.
     ///
     /// # Errors
     /// As [`crate::plan()`].
     pub async fn plan(&self, ui: &Ui) -> Result<Plan> {
-        self.plan_for(self.options.clone(), &Identity::current(), ui).await
+        let me = Identity::current();
+        let mut whole: Plan = self.plan_for(self.options.clone(), &me, ui).await?;
+        let batches: Vec<Options> = self.batches(&BTreeMap::new());
+        if batches.len() > 1 && self.options.on_outage != OnOutage::Allow {
+            whole.forget_outages();
+            for options in batches {
+                whole.take_outages(Box::pin(self.plan_for(options, &me, ui)).await?);
+            }
+        }
+        Ok(whole)
     }
 
     async fn plan_for(&self, options: Options, me: &Identity, ui: &Ui) -> Result<Plan> {
@@ -79,11 +83,7 @@ impl Roll<'_> {
         let run = Maintenance::new(ui, self.options.dry_run);
         let work = async {
             Ok(match run.begin(None).await? {
-                Some(permit) => {
-                    permit
-                        .finishing(self.all_batches(permit, ui, Manner::default(), step))
-                        .await
-                }
+                Some(permit) => permit.finishing(self.all_batches(permit, ui, false, step)).await,
                 None => self.plan(ui).await?.run(ui, None).await,
             })
         };
@@ -102,8 +102,7 @@ impl Roll<'_> {
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
-        self.until_failure(permit, ui, Manner::default(), unfinished, step)
-            .await
+        self.until_failure(permit, ui, false, unfinished, step).await
     }
 
     /// As [`Roll::try_run`], but only the error has the states of the nodes, so that the command prints one ending.
@@ -117,18 +116,14 @@ impl Roll<'_> {
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
-        let manner = Manner {
-            is_part: true,
-            requires_room: false,
-        };
-        self.until_failure(permit, ui, manner, unfinished, step).await
+        self.until_failure(permit, ui, true, unfinished, step).await
     }
 
-    pub(crate) async fn until_failure(
+    async fn until_failure(
         &self,
         permit: Permit<'_>,
         ui: &Ui,
-        manner: Manner,
+        is_part: bool,
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
@@ -139,7 +134,7 @@ impl Roll<'_> {
                 String::new()
             })
         };
-        let run: Run = Box::pin(self.all_batches(permit, ui, manner, step)).await?;
+        let run: Run = Box::pin(self.all_batches(permit, ui, is_part, step)).await?;
         let error: Error = match failure.take() {
             Some(error) => error,
             None if run.exit == Exit::Done => return Ok(()),
@@ -165,7 +160,7 @@ impl Roll<'_> {
         &self,
         permit: Permit<'_>,
         ui: &Ui,
-        manner: Manner,
+        is_part: bool,
         step: impl AsyncFn(&str) -> StepResult,
     ) -> Result<Run> {
         let mut whole = Run {
@@ -177,8 +172,7 @@ impl Roll<'_> {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
             let mut plan = Box::pin(self.plan_for(options, permit.identity(), ui)).await?;
-            plan.set_part(manner.is_part);
-            plan.judge_outages(manner.requires_room);
+            plan.set_part(is_part);
             plan.confirm_part(ui).await?;
             if let Err(error) = permit.check().await {
                 return Ok(Run {

@@ -48,7 +48,6 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         return Ok(Exit::Done);
     }
 
-    plan.judge_outages(cli.switches.require_room);
     plan.back_up(&cli.velero, ui).await?;
     Ok(plan.run(ui, None).await?.exit)
 }

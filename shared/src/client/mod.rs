@@ -157,6 +157,7 @@ pub struct Connection {
     warnings: Arc<warnings::Warnings>,
     versions: Arc<served::Versions>,
     impersonates: bool,
+    certificate_end: Option<jiff::Timestamp>,
 }
 
 /// An extension of a request whose `Warning:` headers do not concern the user.
@@ -167,6 +168,12 @@ impl Connection {
     /// Whether `--as` or the kubeconfig names another user. Then no request can choose its own.
     pub fn impersonates(&self) -> bool {
         self.impersonates
+    }
+
+    /// The day on which the client certificate of the kubeconfig expired. `None`: it is valid, or there is none.
+    pub fn expired_certificate(&self) -> Option<String> {
+        let end = self.certificate_end.filter(|end| *end < jiff::Timestamp::now())?;
+        Some(end.strftime("%Y-%m-%d").to_string())
     }
 
     /// Shows a warning once per run. Escapes the text.
@@ -190,7 +197,12 @@ impl Connection {
 
     /// The error as kubectl would print it.
     pub fn explain(&self, error: &kube::Error) -> Error {
-        error::from_kube(error, &self.server)
+        let explained: Error = error::from_kube(error, &self.server);
+        let is_rejected: bool = error::status(error).is_some_and(|status| status.code == 401);
+        match self.expired_certificate().filter(|_| is_rejected) {
+            Some(day) => explained.caused_by(format!("the client certificate of your kubeconfig expired on {day}")),
+            None => explained,
+        }
     }
 }
 
@@ -233,6 +245,7 @@ async fn open(
         ui.warning(&warning);
     }
     let tls = tls::Settings::read(&choice)?;
+    let certificate_end = tls.certificate_end();
     let config = config::build(&choice, &proxies, &agent.user_agent())?;
     let server = config::shown(&config.cluster_url);
     let versions: Arc<served::Versions> = Arc::default();
@@ -240,6 +253,7 @@ async fn open(
     let client = client.map_err(|error| config::explain(&error, &server))?;
     Ok(Connection {
         client,
+        certificate_end,
         impersonates: choice.user.impersonate.is_some(),
         namespace: choice.namespace.unwrap_or_else(|| "default".to_owned()),
         server,

@@ -48,6 +48,12 @@ impl Settings {
         })
     }
 
+    /// When the client certificate ends. `None`: there is none.
+    pub(super) fn certificate_end(&self) -> Option<jiff::Timestamp> {
+        let certificate = crate::tls::Shown::read(self.tls.identity.as_ref()?.cert.first()?)?;
+        jiff::Timestamp::from_second(certificate.not_after).ok()
+    }
+
     /// The same settings with the certificate of a credential plugin, in PEM.
     ///
     /// # Errors

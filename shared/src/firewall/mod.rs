@@ -12,6 +12,8 @@ mod walk;
 
 use std::net::IpAddr;
 
+use ipnet::IpNet;
+
 use self::{
     packet::{Field, Packet, Test},
     walk::{Chain, Hook, Rule, Table},
@@ -22,6 +24,8 @@ use crate::health::methods::is_plain;
 #[derive(Debug, Default)]
 pub struct Firewall {
     tables: Vec<Table>,
+    /// Those that the printed commands admit. If it is empty, they admit the client of the connection.
+    pub senders: Vec<IpNet>,
 }
 
 /// A connection between two machines. An unknown address can be any.
@@ -92,13 +96,17 @@ impl Firewall {
                 is_incoming: is_reply == (end == End::Client),
                 interface,
             });
+        let senders: Vec<IpNet> = match self.senders.is_empty() {
+            true => connection.client.map(IpNet::from).into_iter().collect(),
+            false => self.senders.clone(),
+        };
         let mut blocks: Vec<Block> = Vec::new();
         for packet in packets {
             for table in self.tables.iter().filter(|table| table.sees(&packet)) {
                 blocks.extend(
                     table
                         .drops(&packet)
-                        .filter_map(|(hook, rule)| block(table, hook, rule, &packet)),
+                        .filter_map(|(hook, rule)| block(table, hook, rule, &packet, &senders)),
                 );
             }
         }
@@ -118,19 +126,31 @@ pub fn opening(blocks: &[Block]) -> String {
 }
 
 /// A rule for some ports or addresses is deleted. A rule for all packets stays, and so does a policy, which has no `rule`.
-fn block(table: &Table, hook: &Chain, rule: Option<(&Chain, &Rule)>, packet: &Packet<'_>) -> Option<Block> {
+fn block(
+    table: &Table,
+    hook: &Chain,
+    rule: Option<(&Chain, &Rule)>,
+    packet: &Packet<'_>,
+    senders: &[IpNet],
+) -> Option<Block> {
     let is_narrow = |rule: &Rule| rule.tests.iter().any(Test::names_an_end);
     let is_safe = |line: &String| is_plain(&line.replace(['"', '!'], ""));
     let deletion: Option<String> = rule
         .filter(|(_, rule)| is_narrow(rule))
         .map(|(chain, rule)| table.deletion(chain, rule));
-    let command: String = deletion
+    let commands: Vec<String> = deletion
         .filter(is_safe)
-        .unwrap_or_else(|| table.exception(hook, packet));
-    is_safe(&command).then(|| Block {
+        .map_or_else(|| table.exception(hook, packet, senders), |deletion| vec![deletion]);
+    commands.iter().all(is_safe).then(|| Block {
         rule: table.text(hook, rule),
-        command,
+        command: commands.join(" && "),
     })
+}
+
+/// The argument of `firewall-cmd` that accepts packets from one source. `what` is `port port=179 protocol=tcp`.
+pub fn rich_rule(source: &IpNet, what: &str) -> String {
+    let family: &str = if source.addr().is_ipv4() { "ipv4" } else { "ipv6" };
+    format!("--add-rich-rule=\"rule family={family} source address={source} {what} accept\"")
 }
 
 /// Whether a list such as `80,8000:9000` has a port.

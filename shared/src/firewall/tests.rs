@@ -40,7 +40,7 @@ fn a_policy_counts_unless_a_rule_can_accept_the_packet() {
         ("-A INPUT -j site\n-A site -j site\n-A site -j site", false),
     ] {
         let wanted: &str = if is_closed {
-            "iptables -t filter -I INPUT -p tcp --dport 179 -j ACCEPT"
+            "iptables -t filter -I INPUT -s 10.0.0.2/32 -p tcp --dport 179 -j ACCEPT"
         } else {
             ""
         };
@@ -60,7 +60,7 @@ fn a_narrow_rule_is_deleted_and_a_wide_one_stays() {
         (
             "-A INPUT -j REJECT --reject-with icmp-host-prohibited",
             End::Server,
-            "-I INPUT -p tcp --dport 179",
+            "-I INPUT -s 10.0.0.2/32 -p tcp --dport 179",
         ),
         (
             "-A INPUT -j DROP",
@@ -89,7 +89,7 @@ fn a_cut_listing_blames_nothing() {
 
 #[test]
 fn nftables_has_the_same_rules() {
-    const OPEN: &str = "nft insert rule inet wall input tcp dport 179 accept";
+    const OPEN: &str = "nft insert rule inet wall input ip saddr 10.0.0.2/32 tcp dport 179 accept";
     for (rule, wanted) in [
         ("ct state vmap { invalid : drop, established : accept }", OPEN),
         ("tcp dport { 22, 6443 } counter packets 1 bytes 2 accept", OPEN),

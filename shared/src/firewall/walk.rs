@@ -1,5 +1,7 @@
 //! Tables of both tools, the way of a packet through them, and the commands that change them.
 
+use ipnet::IpNet;
+
 use super::{Packet, Test, is_for_containers, packet::Holds};
 
 /// The kernel allows as many nested jumps.
@@ -163,21 +165,43 @@ impl Table {
         }
     }
 
-    /// Accepts only packets like this one, before all other rules.
-    pub fn exception(&self, hook: &Chain, packet: &Packet<'_>) -> String {
+    /// Accepts only packets like this one, before all other rules: one command for each of the senders. Without senders,
+    /// the port is open to all.
+    pub fn exception(&self, hook: &Chain, packet: &Packet<'_>, senders: &[IpNet]) -> Vec<String> {
+        match packet.is_incoming && !packet.is_reply && !senders.is_empty() {
+            true => senders
+                .iter()
+                .map(|one| self.accepting(hook, packet, Some(one)))
+                .collect(),
+            false => vec![self.accepting(hook, packet, None)],
+        }
+    }
+
+    fn accepting(&self, hook: &Chain, packet: &Packet<'_>, sender: Option<&IpNet>) -> String {
         let (protocol, port, chain) = (packet.connection.protocol, packet.connection.port, &hook.name);
         let has_ufw: bool = self.chains.iter().any(|chain| chain.name.starts_with("ufw"));
+        let from = |option: &str| sender.map_or_else(String::new, |sender| format!(" {option} {sender}"));
         match (&self.place, packet.is_reply) {
-            (_, false) if has_ufw && packet.is_incoming => format!("ufw allow {port}/{protocol}"),
+            (_, false) if has_ufw && packet.is_incoming => {
+                format!("ufw allow proto {protocol}{} to any port {port}", from("from"))
+            }
             (_, false) if has_ufw => format!("ufw allow out {port}/{protocol}"),
             (Place::Iptables(program, table), false) => {
-                format!("{program} -t {table} -I {chain} -p {protocol} --dport {port} -j ACCEPT")
+                format!(
+                    "{program} -t {table} -I {chain}{} -p {protocol} --dport {port} -j ACCEPT",
+                    from("-s")
+                )
             }
             (Place::Iptables(program, table), true) => format!(
                 "{program} -t {table} -I {chain} -p {protocol} --sport {port} -m conntrack --ctstate ESTABLISHED -j ACCEPT"
             ),
             (Place::Nftables(family, table), false) => {
-                format!("nft insert rule {family} {table} {chain} {protocol} dport {port} accept")
+                let source: String = from(if matches!(sender, Some(IpNet::V6(_))) {
+                    "ip6 saddr"
+                } else {
+                    "ip saddr"
+                });
+                format!("nft insert rule {family} {table} {chain}{source} {protocol} dport {port} accept")
             }
             (Place::Nftables(family, table), true) => {
                 format!("nft insert rule {family} {table} {chain} {protocol} sport {port} ct state established accept")

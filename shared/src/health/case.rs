@@ -10,6 +10,7 @@ use super::{
     parts::Part,
     settings::Setting,
 };
+use crate::images::Pruning;
 
 pub(super) struct Case<'a> {
     pub own: &'a Reading,
@@ -18,8 +19,8 @@ pub(super) struct Case<'a> {
     /// Whose settings are examined. At first, that of the symptom.
     pub part: Part,
     pub settings: Vec<Setting>,
-    /// See [`super::View::keep_images`].
-    pub keep_images: &'a [String],
+    /// `None`: no repair removes images.
+    pub pruning: Option<&'a Pruning>,
     errors: OnceCell<Vec<String>>,
     differences: OnceCell<Vec<Difference>>,
 }
@@ -32,14 +33,17 @@ impl<'a> Case<'a> {
             symptom,
             part: symptom.part,
             settings: own.settings(symptom.part),
-            keep_images: &[],
+            pruning: None,
             errors: OnceCell::new(),
             differences: OnceCell::new(),
         }
     }
 
-    pub fn keeping(self, keep_images: &'a [String]) -> Self {
-        Self { keep_images, ..self }
+    pub fn with_pruning(self, pruning: &'a Pruning) -> Self {
+        Self {
+            pruning: Some(pruning),
+            ..self
+        }
     }
 
     /// The same symptom, with the settings of another part.

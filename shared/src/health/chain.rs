@@ -12,9 +12,9 @@ use super::{
 };
 
 /// In seconds. A unit that exits at once is active for a moment at each try.
-const BRIEFLY: i64 = 4;
+pub(super) const BRIEFLY: i64 = 4;
 /// In seconds: a bundle that has run for longer has started all its parts.
-const LONGEST_TRY: i64 = 60;
+pub(super) const LONGEST_TRY: i64 = 60;
 /// In the order of their examination. A defect of the host mostly shows in a program, whose cause then names it.
 pub(super) const LINKS: [Link; 9] = [
     Link::Runtime,

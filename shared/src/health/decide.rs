@@ -48,8 +48,8 @@ pub struct View {
     pub pod_failure: Option<String>,
     /// The server in the kubeconfig of the user, if it does not answer.
     pub unreached: Option<String>,
-    /// The patterns of `--keep-image`: no repair removes such an image.
-    pub keep_images: Vec<String>,
+    /// Which images a repair may remove from a full disk.
+    pub pruning: crate::images::Pruning,
     /// For [`Depth::Proofs`]: the URL that the clients of the cluster use, often that of a load balancer.
     pub endpoint: Option<String>,
     /// For the same: the addresses of the control plane nodes that the caller cannot examine.
@@ -116,13 +116,14 @@ impl Diagnosis {
                 .collect()
         };
         let fault: Option<Fault> = chain::first(own, view)
-            .map(|symptom| explain(&Case::new(own, others, &symptom).keeping(&view.keep_images), view))
+            .map(|symptom| explain(&Case::new(own, others, &symptom).with_pruning(&view.pruning), view))
             .filter(is_on_node);
         let (fault, api_server): (Option<Fault>, Serving) = match proofs::applies(own, view) {
             true => (proofs::first(own, view, fault), proofs::serving(own)),
             false => (fault, Serving::Unread),
         };
         let is_whole: bool = view.depth != Depth::Units;
+        let fault: Option<Fault> = fault.or_else(|| is_whole.then(|| super::relapse::unproven(own))?);
         let etcd: Option<Part> = own.etcd_unit();
         let disabled_etcd = etcd
             .filter(|part| is_disabled(own, *part))

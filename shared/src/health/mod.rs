@@ -20,6 +20,7 @@ mod parsed;
 mod parts;
 mod proofs;
 mod reading;
+mod relapse;
 mod repair;
 mod running;
 mod settings;

@@ -3,7 +3,8 @@
 # It decides nothing, changes no file of the node, and prints no key.
 export TZ=UTC
 
-# Keeps the numbers of lines. Of long texts in Base64, only certificates stay.
+# Keeps keys and the usual secrets on the node; the plugin hides all other unknown values. Keeps the numbers of lines. Of long
+# texts in Base64, only certificates stay.
 hide() {
 	sed -E '/BEGIN.*PRIVATE KEY/,/END.*PRIVATE KEY/s/.*/HIDDEN/
 		/: *LS0tLS1CRUdJTiBDRVJU/!s|[A-Za-z0-9+/=]{100,}|HIDDEN|g
@@ -81,12 +82,12 @@ ask_certificates() {
 
 file_system_errors='EXT4-fs error|Remounting filesystem read-only|XFS .*Shutting down|BTRFS.*forced readonly'
 
-# After an error, ext4 of current kernels takes no writes, but stays mounted as `rw`. Only after such an error, this tries a file.
+# After an error, ext4 of current kernels takes no writes, but stays mounted as `rw`. The last message about its device shows that.
 is_writable() { # path, its mount point
 	[ -w "$1" ] || return 1
-	dmesg 2>/dev/null | grep -qE "$file_system_errors" || return 0
-	if tried=$(mktemp -p "$2" .kubectl-upkeep.XXXXXX 2>&1); then rm -f -- "$tried"; fi
-	case $tried in *': Read-only file system' | *': Input/output error') return 1 ;; esac
+	said=$(dmesg 2>/dev/null | grep -E 'Remounting filesystem read-only|XFS .*Shutting down|mounted filesystem|XFS .*Ending ') || return 0
+	device=$(readlink "/sys/dev/block/$(mountpoint -d -- "$2")") || return 0
+	! printf '%s\n' "$said" | grep -F "(${device##*/})" | tail -n 1 | grep -qE "$file_system_errors"
 }
 
 ask_disk() {
@@ -105,6 +106,9 @@ ask_journal() { # unit, and seconds since 1970
 	journalctl -q -b -n 0 || return
 	journalctl -q -b -u "${1% *}" --since="$(date -d "@${1#* }" '+%F %T')" -r -o cat | head -n 3000 | tac | log_end
 }
+
+# When systemd has started and stopped a unit in the last ten minutes, and when its program has exited.
+ask_tries() { journalctl -q -b _PID=1 "UNIT=$1.service" --since=-10min -o short-unix -n 200; }
 
 # The functions in the stack trace of a crash, without their arguments.
 ask_trace() { # as for the journal

@@ -5,10 +5,21 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
+use secrecy::{ExposeSecret as _, SecretString};
 use serde::{Deserialize, Serialize};
 
 use super::{parsed::Parsed, settings::Setting};
-use crate::ssh::{Host, sections};
+use crate::{
+    conceal::{HIDDEN, conceal},
+    ssh::{Host, sections},
+};
+
+/// Files that list hosts or mounts. They have no keys.
+const TABLES: [&str; 2] = ["/etc/hosts", "/etc/fstab"];
+/// The functions of `read.sh` that answer with the messages of programs, which can repeat a setting.
+const MESSAGES: [&str; 5] = ["journal ", "log ", "tail ", "container ", "flags "];
+/// A shorter value can as well be an ordinary word of a message.
+const SHORTEST_SECRET: usize = 8;
 
 /// A function of `read.sh`, and its argument.
 pub(super) type Question = (&'static str, String);
@@ -32,6 +43,9 @@ pub struct Reading {
     /// By how much the time limits of its questions grow, from 1.
     #[serde(skip)]
     pub(super) pace: u32,
+    /// The values that were hidden in its settings.
+    #[serde(skip)]
+    secrets: Vec<SecretString>,
     #[serde(skip)]
     open: RefCell<BTreeSet<Question>>,
     /// The functions whose failure a decision has met.
@@ -86,9 +100,35 @@ impl Reading {
         for section in sections(output) {
             let text: String = String::from_utf8_lossy(section.content).into_owned();
             match section.kind.as_str() {
-                "failed" => self.failed.insert(section.name, text),
-                kind => self.answers.insert(format!("{kind} {}", section.name), text),
-            };
+                "failed" => drop(self.failed.insert(section.name, text)),
+                kind => self.answer(format!("{kind} {}", section.name), text),
+            }
+        }
+    }
+
+    /// Keeps an answer without the values that may be secrets.
+    pub(super) fn answer(&mut self, question: String, mut text: String) {
+        // The first line of the answer about a file is its status.
+        let settings: Option<usize> = match question.split_once(' ') {
+            Some(("file", path)) if !TABLES.contains(&path) => text.find('\n'),
+            Some(("arguments", _)) => text.find('\n'),
+            _ => None,
+        };
+        let known: usize = self.secrets.len();
+        if let Some(at) = settings {
+            let concealed = conceal(&text[at..]);
+            text.replace_range(at.., &concealed.text);
+            let long = concealed.secrets.into_iter().filter(|one| one.len() >= SHORTEST_SECRET);
+            self.secrets.extend(long.map(SecretString::from));
+        }
+        let has_new_secrets: bool = self.secrets.len() > known;
+        self.answers.insert(question.clone(), text);
+        for (asked, answer) in &mut self.answers {
+            if (has_new_secrets || *asked == question) && MESSAGES.iter().any(|kind| asked.starts_with(kind)) {
+                for secret in &self.secrets {
+                    *answer = answer.replace(secret.expose_secret(), HIDDEN);
+                }
+            }
         }
     }
 

@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{causes::disk::unused_images, gather::read};
 use crate::{
     Error, Result,
-    images::{Image, amount},
+    images::{Image, Pruning, amount},
     installer::Bundle,
     machine::DISABLE_FSTAB_SWAP,
     maintenance::Permit,
@@ -99,7 +99,11 @@ impl Repair {
             Self::SwapOff => "turn swap off until the next boot: the kubelet does not start with it".to_owned(),
             Self::PruneImages(images) => {
                 let names = images.iter().map(|image| image.tags.first().unwrap_or(&image.id));
-                format!("remove {} that nothing uses now: {}", amount(images), list(names, 8))
+                format!(
+                    "remove {} that nothing uses now: {}",
+                    amount(images),
+                    list(names, usize::MAX)
+                )
             }
             Self::RestoreCa => "write pki/ca.crt from the copy in kubelet.conf".to_owned(),
             Self::Bootstrap(_) => {
@@ -153,7 +157,7 @@ impl Repair {
 
 /// A pod can have started since the preview, and runtimes also remove an image that is in use.
 async fn prune(permit: Permit<'_>, host: &Host, images: &[Image]) -> Result<()> {
-    let unused: Vec<Image> = read(host, &[], |own, _| unused_images(own, &[]))
+    let unused: Vec<Image> = read(host, &[], |own, _| unused_images(own, &Pruning::default()))
         .await?
         .unwrap_or_default();
     if !images.iter().all(|image| unused.contains(image)) {

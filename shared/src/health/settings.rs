@@ -6,8 +6,8 @@ use std::{fmt, sync::LazyLock};
 
 use regex_lite::Regex;
 
-/// What `read.sh` prints instead of a secret.
-pub(super) const HIDDEN: &str = "HIDDEN";
+pub(super) use crate::conceal::HIDDEN;
+
 /// The key of an entry of a list.
 pub(super) const ITEM: &str = "-";
 /// For each file.

@@ -13,20 +13,20 @@ use regex_lite::Regex;
 
 use super::{causes::messages, parts::CONFIG, settings::parse, *};
 
-struct Recorded {
-    own: Reading,
+pub(super) struct Recorded {
+    pub own: Reading,
     others: Vec<Reading>,
 }
 
 impl Recorded {
-    fn open(name: &str) -> Self {
+    pub fn open(name: &str) -> Self {
         let text: String = fs::read_to_string(format!("../tests/fuzz/inputs/health/{name}.json")).unwrap();
         let (own, others) = serde_json::from_str(&text).unwrap();
         Self { own, others }
     }
 
-    fn set(mut self, question: &str, answer: &str) -> Self {
-        self.own.answers.insert(question.to_owned(), answer.to_owned());
+    pub fn set(mut self, question: &str, answer: &str) -> Self {
+        self.own.answer(question.to_owned(), answer.to_owned());
         self
     }
 

@@ -20,6 +20,7 @@ docker_users() {
 images() {
 	find_socket
 	[ "$socket" ] || fail 'found no socket of a container runtime'
+	section socket '' "$socket"
 	section pause '' "$(pause_images 2>/dev/null </dev/null)"
 	if is_docker; then
 		# A container can disappear between the two calls.

@@ -2,6 +2,8 @@
 
 mod parse;
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 use wildmatch::WildMatch;
 
@@ -18,7 +20,7 @@ pub struct Images {
     pub used: Vec<String>,
     /// The names of the pause image in the settings of the runtime and the kubelet.
     pub pause: Vec<String>,
-    /// Docker's containerd store gives each tag a digest, also that of an image which was built or loaded.
+    /// CRI-O and Docker's containerd store give each tag a digest, also that of an image which was built or loaded.
     pub hides_origin: bool,
 }
 
@@ -39,10 +41,30 @@ pub struct Image {
     pub is_pinned: bool,
 }
 
+/// What the user and the cluster say about the removal of images.
+#[derive(Debug, Clone, Default)]
+pub struct Pruning {
+    /// `--prune-images`. Without it, no repair removes an image, because a registry may no longer have it.
+    pub is_allowed: bool,
+    /// `--keep-image`.
+    pub patterns: Vec<String>,
+    /// The images in the pod templates of the cluster: a CronJob, a scale-up or a rollback needs them later.
+    pub of_workloads: BTreeSet<String>,
+}
+
+impl Pruning {
+    /// The flags that give another command the same.
+    pub fn flags(&self) -> Vec<String> {
+        let kept = self.patterns.iter().map(|pattern| format!("--keep-image={pattern}"));
+        let allowed: Option<String> = self.is_allowed.then(|| "--prune-images".to_owned());
+        allowed.into_iter().chain(kept).collect()
+    }
+}
+
 impl Images {
     /// No pod starts without the pause image, so nothing may be removed while it is unknown.
-    pub fn protects_pause(&self, patterns: &[String]) -> bool {
-        let can_be_pause = |image: &Image| matches!(kept(image, self, patterns), Some("pause" | "keep-image"));
+    pub fn protects_pause(&self, pruning: &Pruning) -> bool {
+        let can_be_pause = |image: &Image| matches!(kept(image, self, pruning), Some("pause" | "keep-image"));
         !self.pause.is_empty() || self.all.iter().any(can_be_pause)
     }
 }
@@ -57,8 +79,8 @@ pub fn amount<'a>(images: impl IntoIterator<Item = &'a Image>) -> String {
     )
 }
 
-/// Why an image stays. `patterns` are those of `--keep-image`.
-pub fn kept(image: &Image, images: &Images, patterns: &[String]) -> Option<&'static str> {
+/// Why an image stays. `None`: it may be removed.
+pub fn kept(image: &Image, images: &Images, pruning: &Pruning) -> Option<&'static str> {
     let names = || {
         image
             .tags
@@ -84,7 +106,7 @@ pub fn kept(image: &Image, images: &Images, patterns: &[String]) -> Option<&'sta
             "pause",
             is_in(&images.pause) || names().any(|name| last_part(name).contains("pause")),
         ),
-        ("keep-image", patterns.iter().any(matches)),
+        ("keep-image", pruning.patterns.iter().any(matches)),
         ("pinned", image.is_pinned),
         ("in-use", is_in(&images.used)),
         (
@@ -92,6 +114,10 @@ pub fn kept(image: &Image, images: &Images, patterns: &[String]) -> Option<&'sta
             !image.digests.iter().any(is_pulled)
                 || !image.tags.iter().all(has_source)
                 || (images.hides_origin && !image.tags.is_empty()),
+        ),
+        (
+            "workload",
+            names().any(|name| pruning.of_workloads.iter().any(|other| means(other, name))),
         ),
     ];
     reasons

@@ -80,7 +80,27 @@ pub fn parse(output: &[u8]) -> Result<Images, String> {
             .map(|container| container.image_ref)
             .chain(text("docker").split_whitespace().map(str::to_owned))
             .collect(),
-        hides_origin: text("docker-store").contains("io.containerd.snapshotter"),
+        hides_origin: text("docker-store").contains("io.containerd.snapshotter") || text("socket").contains("crio"),
         pause: text("pause").lines().map(str::to_owned).collect(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn cri_o_does_not_show_where_an_image_came_from() {
+        for (socket, hides_origin) in [
+            ("/run/crio/crio.sock", true),
+            ("/run/containerd/containerd.sock", false),
+        ] {
+            let sections = [
+                ("socket", socket),
+                ("images", r#"{"images": []}"#),
+                ("containers", r#"{"containers": []}"#),
+            ];
+            let output = sections.map(|(kind, text)| format!("{kind} {} \n{text}\n", text.len()));
+            let found = super::parse(output.concat().as_bytes()).map(|images| images.hides_origin);
+            assert_eq!(found, Ok(hides_origin));
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! The objects of a temporary pod. It runs the programs of its node, so any image will do.
 
-use k8s_openapi::api::core::v1::{Node, Pod};
+use k8s_openapi::api::core::v1::{Node, NodeSystemInfo, Pod};
 use serde_json::{Value, json};
 
 use super::Role;
@@ -57,23 +57,42 @@ pub fn bundled_image(node: &Node) -> Option<String> {
     names.find(|name| name.starts_with(Bundle::PAUSE)).cloned()
 }
 
+/// The name of a volume, its path on the node, and its path in the pod.
+type Folder = (&'static str, &'static str, &'static str);
+
+/// Where the node has its programs and their libraries. Runtimes would create a folder that is missing on the node.
+fn folders(system: &NodeSystemInfo) -> Vec<Folder> {
+    if system.os_image.contains("NixOS") {
+        return vec![
+            ("nix", "/nix", "/nix"),
+            ("bin", "/run/current-system/sw/bin", "/node-bin"),
+        ];
+    }
+    // In many images, /bin is a link to /usr/bin.
+    let mut folders: Vec<Folder> = vec![
+        ("usr", "/usr", "/usr"),
+        ("bin", "/bin", "/node-bin"),
+        ("lib", "/lib", "/lib"),
+    ];
+    let has_lib64: bool = match system.architecture.as_str() {
+        "amd64" | "ppc64le" => true,
+        "arm64" => WITH_LIB64.iter().any(|name| system.os_image.contains(name)),
+        _ => false,
+    };
+    folders.extend(has_lib64.then_some(("lib64", "/lib64", "/lib64")));
+    folders
+}
+
 pub fn pod(node: &Node, role: Role, image: &str, run: &str, seconds: u64) -> Value {
     let (status, is_host) = (node.status.clone().unwrap_or_default(), role == Role::Host);
-    // In many images, /bin is a link to /usr/bin. Runtimes would create a missing /lib64 on the node.
-    let mut folders: Vec<(&str, &str)> = vec![("usr", "/usr"), ("bin", "/node-bin"), ("lib", "/lib")];
-    if status.node_info.is_some_and(|info| {
-        ["amd64", "ppc64le"].contains(&info.architecture.as_str())
-            || (info.architecture == "arm64" && WITH_LIB64.iter().any(|system| info.os_image.contains(system)))
-    }) {
-        folders.push(("lib64", "/lib64"));
-    }
+    let folders: Vec<Folder> = folders(&status.node_info.unwrap_or_default());
     let mounts: Value = folders
         .iter()
-        .map(|(name, path)| json!({"name": name, "mountPath": path, "readOnly": true}))
+        .map(|(name, _, path)| json!({"name": name, "mountPath": path, "readOnly": true}))
         .collect();
     let volumes: Value = folders
         .iter()
-        .map(|(name, _)| json!({"name": name, "hostPath": {"path": format!("/{name}")}}))
+        .map(|(name, path, _)| json!({"name": name, "hostPath": {"path": path}}))
         .collect();
     // Then a kubelet admits only critical pods. On a full node, such a pod can preempt another one.
     let has_pressure = status
@@ -123,4 +142,20 @@ pub fn job(pod: &Value, seconds: u64) -> Value {
             "template": {"metadata": {"labels": pod["metadata"]["labels"]}, "spec": pod["spec"]},
         },
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn on_nixos_the_programs_come_from_the_store() {
+        let system = NodeSystemInfo {
+            os_image: "NixOS 25.05 (Warbler)".to_owned(),
+            architecture: "amd64".to_owned(),
+            ..NodeSystemInfo::default()
+        };
+        let on_node: Vec<&str> = folders(&system).into_iter().map(|(_, path, _)| path).collect();
+        assert_eq!(on_node, ["/nix", "/run/current-system/sw/bin"]);
+    }
 }

@@ -30,11 +30,45 @@ impl NodePods {
         Ok(missing.map_err(|error| self.explain(&error))?.is_empty())
     }
 
+    /// As [`Self::is_allowed`].
+    ///
+    /// # Errors
+    /// Also if they do not.
+    pub async fn check_allowed(&self) -> Result<()> {
+        match self.is_allowed().await? {
+            true => Ok(()),
+            false => Err(Error::failed("you may not create temporary pods")
+                .hint("ask for the Role kubectl-node-pods (docs/rbac)")),
+        }
+    }
+
+    /// Shows that the node starts pods. Returns the UID of the pod, or `None` if its sandbox has started but the node has
+    /// no `sleep` where the pod looks for it.
+    ///
+    /// # Errors
+    /// As [`Self::start`].
+    pub async fn prove_start(&self, node: &str, patience: Duration) -> Result<Option<String>> {
+        let pod: Pod = self
+            .launch(node, Role::Network, patience, patience + Duration::from_secs(60))
+            .await?;
+        match failure(&pod) {
+            None => Ok(pod.uid()),
+            Some(why) if lacks_program(&why) => Ok(None),
+            Some(why) => Err(has_ended(&why)),
+        }
+    }
+
     /// Returns the pod when it runs. The cluster deletes it after `lifetime`.
     ///
     /// # Errors
     /// It is denied, or does not run within `patience`.
     pub async fn start(&self, node: &str, role: Role, patience: Duration, lifetime: Duration) -> Result<Pod> {
+        let pod: Pod = self.launch(node, role, patience, lifetime).await?;
+        failure(&pod).map_or(Ok(pod), |why| Err(has_ended(&why)))
+    }
+
+    /// Returns the pod when it runs or has ended.
+    async fn launch(&self, node: &str, role: Role, patience: Duration, lifetime: Duration) -> Result<Pod> {
         let pod: Value = self.admitted(node, role, lifetime).await?;
         let create = async {
             let job = from_value(manifest::job(&pod, lifetime.as_secs())).map_err(kube::Error::SerdeError)?;
@@ -57,9 +91,7 @@ impl NodePods {
     /// # Errors
     /// The user lacks the rights, the node has no image for it, or the server denies it.
     pub async fn check_possible(&self, node: &str) -> Result<()> {
-        if !self.is_allowed().await? {
-            return Err(Error::failed("that needs the Role kubectl-node-pods (docs/rbac)"));
-        }
+        self.check_allowed().await?;
         self.admitted(node, Role::Network, Duration::from_secs(60))
             .await
             .map(drop)
@@ -129,15 +161,7 @@ impl NodePods {
                 .clone_into(state);
             match status["phase"].as_str() {
                 Some("Running") if status["podIP"].is_string() => return Ok(pod),
-                Some("Failed" | "Succeeded") => {
-                    let why = status["message"]
-                        .as_str()
-                        .or(container["terminated"]["message"].as_str());
-                    return Err(Error::failed(format!(
-                        "its temporary pod has ended: {}",
-                        why.unwrap_or("it cannot run sleep")
-                    )));
-                }
+                Some("Failed" | "Succeeded") => return Ok(pod),
                 _ if state.contains("Image") => {
                     return Err(
                         Error::failed(format!("it lacks the image of its temporary pod ({state})")).hint(OTHER_IMAGE),
@@ -147,5 +171,40 @@ impl NodePods {
             }
         }
         Err(Error::failed("the watch of its temporary pod has ended"))
+    }
+}
+
+/// Why the pod has ended. `None`: it runs.
+fn failure(pod: &Pod) -> Option<String> {
+    let status: Value = json!(pod.status);
+    if status["phase"] == "Running" {
+        return None;
+    }
+    let of_container: Option<&str> = status["containerStatuses"][0]["state"]["terminated"]["message"].as_str();
+    let why: Option<&str> = status["message"].as_str().or(of_container);
+    Some(why.unwrap_or("it cannot run sleep").to_owned())
+}
+
+/// runc and crun look for the program last, when the sandbox has its address and the container its cgroup.
+fn lacks_program(why: &str) -> bool {
+    why.contains("sleep") && why.contains("not found in $PATH")
+}
+
+fn has_ended(why: &str) -> Error {
+    Error::failed(format!("its temporary pod has ended: {why}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_missing_program_is_no_fault_of_the_node() {
+        assert!(lacks_program(
+            r#"unable to start container process: exec: "sleep": executable file not found in $PATH"#
+        ));
+        assert!(lacks_program("executable file `sleep` not found in $PATH"));
+        assert!(!lacks_program(r#"exec: "runc": executable file not found in $PATH"#));
+        assert!(!lacks_program("unable to apply cgroup configuration"));
     }
 }

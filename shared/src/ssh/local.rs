@@ -92,7 +92,11 @@ impl Hosts {
 pub(super) fn shell(line: &str) -> Command {
     let mut command = Command::new("setsid");
     command.args(["sh", "-c", line]).current_dir("/").env_clear();
-    command.env("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+    // NixOS has its programs only in the last two folders.
+    command.env(
+        "PATH",
+        "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/run/wrappers/bin:/run/current-system/sw/bin",
+    );
     command.envs(
         ["HOME", "SSH_CONNECTION"]
             .into_iter()

@@ -49,9 +49,16 @@ pub fn expired(site: &Site) {
             "etcd-status recover --sudo",
             &format!("--yes --kubeconfig=old.conf {}", site.addresses()),
         )
-        .expect(0);
+        .expect(4);
     site.works_at_once();
-    site.admin(ran.says("rejects your kubeconfig").stderr.lines().last().unwrap());
+    let again = || site.etcd(&format!("recover --yes --kubeconfig=old.conf {}", site.addresses()));
+    for ran in [&ran, &again().expect(4)] {
+        ran.says("whose certificate expired on")
+            .says_nothing_of("nothing to do");
+    }
+    let mut lines = ran.stderr.lines();
+    lines.find(|line| line.contains("rejects your kubeconfig"));
+    site.admin(lines.next().unwrap());
     site.admin("kubectl --kubeconfig=old.conf --tls-server-name=by-hand.example get nodes");
     assert_eq!(on_all(site, AUTHORITIES), before);
     on_all(site, "ls /etc/kubernetes/kubectl-upkeep/apiserver.key.*");

@@ -69,6 +69,7 @@ pub fn never_started(site: &Site) {
     site.add_voter(2379);
     site.run("etcd-status recover --yes --timeout=10s")
         .expect(0)
+        .says("its node may be joining")
         .says("removed")
         .says("etcd: OK 3/3");
 }
@@ -79,11 +80,13 @@ pub fn new_node(site: &Site) {
     site.sh("cp3", "cd /var/lib/etcd; rm -rf member-* /etc/kubernetes/kubectl-upkeep; mkdir -p member-before-1 /etc/kubernetes/kubectl-upkeep/1; cp member/snap/db .db");
     site.evacuate("cp3 --reset --yes")
         .expect(0)
-        .says("/var/lib/etcd/member-before-1")
-        .says("/var/lib/etcd/.db")
-        .says("/etc/kubernetes/kubectl-upkeep/1")
+        .says("the reset keeps /var/lib/etcd/.db,")
         .says("empty /var/lib/etcd");
-    site.sh("cp3", "cd /var/lib/etcd; mv member-before-1 .db /root");
+    site.sh(
+        "cp3",
+        "cd /var/lib/etcd; mv .db /root; test -z \"$(ls -A)\"; test ! -e /etc/kubernetes/kubectl-upkeep/1",
+    );
+    site.admin("tar -tzf $XDG_STATE_HOME/*/evacuate/*/*/machines/cp3.copies.tar.gz | grep member-before-1");
     let mut live = Live::start(site.command("etcd-status add cp3 10.77.0.13 --yes --timeout=10s"));
     live.wait_for("waiting until cp3 has joined");
     let join: String = site.sh("cp1", live.said().split('\'').nth(1).unwrap());

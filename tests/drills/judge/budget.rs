@@ -18,9 +18,11 @@ pub fn kept<T: Send>(site: &Site, work: impl FnOnce() -> T + Send) -> T {
     result
 }
 
-/// Also returns the first breach.
+/// Also returns the first breach. Without a budget, one pod has to stay Ready.
 pub fn watched<T: Send>(site: &Site, work: impl FnOnce() -> T + Send) -> (T, Option<String>) {
-    let least: usize = site.cluster.get("pdb/web")["spec"]["minAvailable"].as_u64().unwrap() as usize;
+    let least: usize = site.cluster.get("pdb/web")["spec"]["minAvailable"]
+        .as_u64()
+        .unwrap_or(1) as usize;
     let mut watch = Live::start(site.shell(WATCH));
     watch.wait_for("ADDED");
     thread::scope(|scope| {

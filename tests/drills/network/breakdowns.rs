@@ -44,6 +44,21 @@ pub fn kernel(site: &Site) {
     site.admin("kubectl delete pod/lone");
 }
 
+/// The pod of the probe turns forwarding on, but the file would turn it off again.
+pub fn node_without_pods(site: &Site) {
+    site.run("evacuate w1").expect(0);
+    site.run("evacuate w1 --uncordon").expect(0);
+    site.sh("w1", "sed -i /^net.ipv4.ip_forward/d /etc/sysctl.conf; echo net.ipv4.ip_forward=0 >>/etc/sysctl.conf; sysctl -w net.ipv4.ip_forward=0");
+    site.purge("doctor --probe --fix --dry-run=client")
+        .says("w1: found no pod to send from");
+    assert_eq!(site.sh("w1", "sysctl -n net.ipv4.ip_forward"), "0\n");
+    site.fix("C16");
+    site.sh("w1", "grep -x 'net.ipv4.ip_forward *= *1' /etc/sysctl.conf");
+    site.sh("w1", "sed -i '/^net.ipv4.ip_forward/s/1$/0/' /etc/sysctl.conf");
+    site.follow(&site.cause("", "a file sets it to 0 at the next boot"));
+    site.purge("doctor").expect(0);
+}
+
 /// A restart of the network deletes what it does not know.
 pub fn lost_routes(site: &Site) {
     if site.is_old {
@@ -118,6 +133,7 @@ pub fn firewalld(site: &Site) {
     site.wait_healthy();
     site.follow(&site.cause("--probe", "node w1: firewalld (zone public) does not allow"));
     site.purge("doctor --probe").expect(0);
+    assert_eq!(site.sh("w1", "firewall-cmd --list-ports").trim(), "10250/tcp");
     site.sh("w1", "grep -r 10. /etc/firewalld/zones; systemctl stop firewalld; cd /etc/firewalld; rm zones/*; mv firewalld.conf.usual firewalld.conf");
     site.cluster.host("w1").power_off();
     site.power_on("w1");

@@ -90,6 +90,11 @@ pub fn dead_upstream(site: &Site) {
 
     // The pod keeps the server from its start.
     site.on_each(&nodes, "cat /opt/drill/resolv.conf >/etc/resolv.conf");
+    // CRI-O starts no process with this name.
+    let for_each_pause = |line: &str| site.on_each(&nodes, &format!("for pid in $(pgrep -f ^/pause); do {line}; done"));
+    for_each_pause("mount --bind /etc/hostname /proc/$pid/comm");
+    site.cause("", CAUSE);
+    for_each_pause("umount /proc/$pid/comm");
     site.follow(&site.cause("", CAUSE));
     resolves();
 }

@@ -8,7 +8,10 @@ use crate::site::Site;
 
 /// Turns the stock manifest into one without BGP.
 const VXLAN: &str = r#"/- -bird-/d; s/"bird"/vxlan/; /IPV4POOL_VXLAN/{n;s/Never/Always/}"#;
-pub const REPLACE: &str = "calico --replace-with=cilium --yes";
+pub const REPLACE: &str = "calico --replace-with=cilium --yes --ignore-preflight-errors=Isolation,CalicoPolicies";
+const ACCEPTED: &str = "--ignore-preflight-errors=Isolation,CalicoPolicies";
+/// How a migration ends that has done all of its own work.
+pub const HELM_IS_LEFT: &str = "all pods use Cilium, but Helm still has the values";
 const POLICIES: &str = "apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: only-clients}
@@ -150,15 +153,22 @@ pub fn moves(site: &Site) {
     set_mtu(9000);
     site.purge(REPLACE).expect(3).says("MTU has to be 1500");
     set_mtu(1500);
-    site.purge("calico --replace-with=cilium")
+    site.purge("calico --replace-with=cilium --yes")
         .expect(3)
         .says("default/only-clients")
         .says("default.unused")
+        .says(ACCEPTED);
+    site.purge(&format!("calico --replace-with=cilium {ACCEPTED}"))
+        .expect(3)
         .says("--yes");
 
     let ran = site
-        .incident("cni-purge calico --replace-with=cilium --sudo", "--yes -o json")
-        .expect(0);
+        .incident(
+            "cni-purge calico --replace-with=cilium --sudo",
+            &format!("--yes -o json {ACCEPTED}"),
+        )
+        .expect(4);
+    ran.says(HELM_IS_LEFT);
     let mut order: Vec<String> = site.nodes.clone();
     order.sort_by_key(|node| node.starts_with("cp"));
     assert_eq!(ran.json()["nodes"], serde_json::json!(order));
@@ -205,7 +215,8 @@ pub fn from_flannel(site: &Site) {
     install(site);
     let ran = site
         .shown_incident("cni-purge flannel --replace-with=cilium --sudo", "--yes", "migration")
-        .expect(0);
+        .expect(4);
+    ran.says(HELM_IS_LEFT);
     assert_served(site);
     site.admin(&ran.hint("kubectl delete namespace"));
     assert_moved(site);
@@ -297,7 +308,7 @@ pub fn interrupted(site: &Site) {
                 .says_nothing_of("deleting daemonset");
         }
     }
-    site.purge(REPLACE).expect(0);
+    site.purge(REPLACE).expect(4).says(HELM_IS_LEFT);
     assert_moved(site);
 }
 

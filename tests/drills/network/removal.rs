@@ -71,6 +71,10 @@ pub fn installed(site: &Site) {
 }
 
 pub fn deleted_first(site: &Site) {
+    site.admin(
+        "kubectl run once --image=localhost/coredns:1 --restart=Never --command -- sh -c 'trap exit TERM; sleep 1d & wait'
+        kubectl wait --for=condition=Ready --timeout=2m pod/once",
+    );
     site.admin("kubectl delete -f network.yaml");
     for node in &site.nodes {
         until("the end of the agent", || {
@@ -80,7 +84,14 @@ pub fn deleted_first(site: &Site) {
     // The plugin of Flannel works without its agent, until a boot deletes this file.
     site.sh("w1", "rm -f /run/flannel/subnet.env");
     site.broken("pods");
-    site.admin("kubectl delete pods -l app=web --wait=false");
+    site.purge(&format!(
+        "{} --rescue --yes",
+        if site.is_old { "flannel" } else { "calico" }
+    ))
+    .expect(3)
+    .says("default/once")
+    .says("--force");
+    site.admin("kubectl delete pod/once --wait=false; kubectl delete pods -l app=web --wait=false");
     remove(
         site,
         &documented("cni-purge calico --rescue --sudo", "--yes"),
@@ -98,8 +109,13 @@ pub fn one_of_two(site: &Site) {
     site.incident("cni-purge doctor --sudo", "")
         .expect(1)
         .says("ignores 20-next.conflist");
+    // The catalogue does not know these bridges, so they could be the leftover of an earlier CNI.
+    site.purge(if site.is_old { "flannel --yes" } else { "calico --yes" })
+        .expect(3)
+        .says("nothing shows that");
     let said: String = budget::kept(site, || {
-        remove(site, &documented("cni-purge calico --sudo", "--yes"), None)
+        let flags: &str = "--yes --ignore-preflight-errors=Successor";
+        remove(site, &documented("cni-purge calico --sudo", flags), None)
     })
     .stdout;
     assert!(said.find("w1 cordoned").unwrap() < said.find("cp1 cordoned").unwrap());

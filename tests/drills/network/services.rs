@@ -83,5 +83,10 @@ pub fn way_out(site: &Site) {
     site.follow(&site.cause(PROBE, "-d 192.0.2.80/32 -j DROP"));
     site.sh("w2", "iptables -t raw -I PREROUTING -p tcp --dport 30000:32767 -j DROP");
     site.follow(&site.cause("--probe", "--dport 30000:32767 -j DROP"));
+    site.admin("kubectl -n kube-system patch service/ready -p 'spec: {ports: [{port: 8181, targetPort: 9}]}'");
+    site.purge("doctor --probe")
+        .expect(4)
+        .says("NodePorts are untested, because the pods of the Service kube-system/ready")
+        .says_nothing_of("no problem found");
     site.admin("kubectl -n kube-system delete service/ready");
 }

@@ -22,16 +22,13 @@ fn finish(site: &Site) {
 /// It was stopped, but not disabled.
 pub fn firewalld(site: &Site) {
     site.sh("w1", &format!("{ON_DEMAND}; systemctl enable firewalld"));
-    let ran = site.evacuate(BOTH).expect(4);
-    ran.says("firewalld.service is off, but a boot turns it on")
-        .says("its boot has turned on firewalld.service")
-        .says_nothing_of("w2 cordoned");
-    site.sh("w1", "firewall-cmd --state");
-    site.follow_hint("w1", &ran);
-    // With iptables as its back end, firewalld deletes the rules of all programs.
-    site.cluster.host("w1").power_off();
-    site.power_on("w1");
-    finish(site);
+    let refused = site.refuses(
+        "w1 w2 --reboot",
+        "its boot would turn on firewalld.service, which is off now",
+    );
+    site.follow_hint("w1", &refused);
+    site.evacuate("w1 --reboot --yes").expect(0);
+    site.sh("w1", "! systemctl is-active firewalld");
     site.sh("w1", "systemctl disable --now storage.socket");
 }
 

@@ -107,7 +107,8 @@ pub fn endpoint(site: &Site) {
         .expect(3)
         .says("it is the endpoint of the cluster in controlPlaneEndpoint");
     site.etcd("remove cp3 --dry-run=client").expect(0);
-    site.evacuate("cp1 --reboot --dry-run=client")
+    site.refuses("cp1 --reboot", "down for them until it returns");
+    site.evacuate("cp1 --reboot --dry-run=client --ignore-preflight-errors=Endpoint")
         .expect(0)
         .says("down for them until it returns");
     rename("s/only-cp1:/10.77.0.1:/");

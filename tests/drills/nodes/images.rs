@@ -60,7 +60,8 @@ pub fn prune(site: &Site) {
         }
         return;
     }
-    add(site, &["pinned", "mirrored", "old"]);
+    add(site, &["pinned", "mirrored", "old", "nightly"]);
+    site.admin("kubectl create cronjob nightly --image=example.test/nightly:1 --schedule='0 0 30 2 *'");
     site.sh(
         "w1",
         "ctr -n k8s.io images label example.test/pinned:1 io.cri-containerd.pinned=pinned",
@@ -71,8 +72,8 @@ pub fn prune(site: &Site) {
     );
     // k3s pins the images that it imports.
     let pinned: &str = if site.cluster.is_k3s() { "2 pinned" } else { "1 pinned" };
-    prune("w1").says(pinned).says("pruned: 1 image of");
-    add(site, &["older"]);
+    prune("w1").says(pinned).says("1 workload").says("pruned: 1 image of");
+    site.admin("kubectl delete cronjob/nightly");
     site.run("evacuate w1 --reboot --yes --via=pod")
         .expect(3)
         .says("can cut off the kubelet");
@@ -81,7 +82,8 @@ pub fn prune(site: &Site) {
         .says("pruned: 1 image of");
     site.try_sh("w1", "ctr -n k8s.io images ls -q")
         .says("k8s.gcr.io/mirrored")
-        .says_nothing_of("/old");
+        .says_nothing_of("/old")
+        .says_nothing_of("/nightly");
     assert_eq!(site.temporary_objects(), "");
 }
 
@@ -132,7 +134,11 @@ pub fn full_disk(site: &Site) {
         sh(&format!(
             "cd $data; {stop}; cat /dev/zero >filler || truncate -s -2M filler"
         ));
-        site.run(&format!("{line} --keep-image=old"))
+        site.run(&line)
+            .expect(4)
+            .says("--prune-images")
+            .says_nothing_of("pruned");
+        site.run(&format!("{line} --prune-images --keep-image=old"))
             .expect(0)
             .says(&format!("the disk at {data} is full"))
             .says("pruned: 1 image of");

@@ -88,6 +88,32 @@ pub fn all(site: &Site) {
     assert_eq!(site.admin("cat gate; rm gate").lines().count(), 3);
 }
 
+/// Prints one line for each request. Like a load balancer, it tries the NodePort of one node after another.
+const CLIENT: &str = "while sleep 0.5; do
+    result=failed
+    for node in $nodes; do curl -sfm 2 -o /dev/null $node:30080 && result=ok && break; done
+    echo $result
+done";
+
+/// A workload without a budget, whose pods need longer to start than a node needs to boot, always serves.
+pub fn without_budget(site: &Site) {
+    site.spend("");
+    site.admin("kubectl delete deployment/web pdb/web --cascade=foreground");
+    site.cluster.apply(include_str!("slow.yaml"));
+    site.admin("kubectl rollout status --timeout=3m deployment/web");
+    site.begin();
+    let addresses = site.nodes.iter().map(|node| site.cluster.host(node).address());
+    let nodes: String = addresses.map(|address| format!("{address} ")).collect();
+    let mut client = Live::start(site.shell(&format!("nodes='{nodes}'\n{CLIENT}")));
+    client.wait_for("ok");
+    rebooting(site, "w1 w2 cp1", || {
+        site.evacuate("-l kubernetes.io/os=linux --reboot --yes").expect(0);
+    });
+    let requests: String = client.said();
+    eprintln!("{} requests were served", requests.matches("ok").count());
+    assert!(!requests.contains("ok\nfailed"), "{requests}");
+}
+
 pub fn interrupted(site: &Site) {
     let line = evacuate("w1 cp3 --reboot --yes --before-reboot='touch /root/prepared'");
     rebooting(site, "w1 cp3", || drop(site.with_kills(&line, "node/cp3 uncordoned")));

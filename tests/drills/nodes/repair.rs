@@ -47,6 +47,8 @@ pub fn by_itself(site: &Site) {
         repair(site).expect(0).says("has started a new pod").stdout,
         "node/w1 ready\n"
     );
+    let preview: Ran = site.evacuate("w1 --repair --dry-run=client -o json").expect(0);
+    assert_eq!(preview.json()["diagnoses"][0]["works"], true);
     site.evacuate("w1 --repair --ssh-port=1")
         .expect(4)
         .says("Ready is True");

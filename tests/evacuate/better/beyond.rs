@@ -49,7 +49,7 @@ fn b28_replacements_that_do_not_come_end_the_run() {
     ns.statefulset("web", 1, &Shape::new().only(&a));
     ns.statefulset("api", 1, &Shape::new().only(&b));
     ns.wait_pods_ready(2);
-    let ran = evacuate(cluster, &[&a, &b, "--wait-replacements=2s"]).expect(4);
+    let ran = evacuate(cluster, &[&a, &b, "--wait-replacements=2s", "--allow-outage"]).expect(4);
     assert_run!(in_any_order(&ran), @r#"
     evicting pod b28x/web-0
     node/b28x-a cordoned
@@ -85,6 +85,7 @@ fn b29_volumes_are_waited_for_until_they_are_detached() {
     evicting pod b29/db-HASH
     pod/db-HASH evicted
     --- stderr
+    Note: ReplicaSet b29/db has only one replica, so it is down until its replacement is Ready: b29/db-HASH
     b29-a: drained, but not detached in TIME; 1 pod gone: WHERE; volumes still attached: b29
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b29-a --uncordon' to restore it
     error: --timeout expired
@@ -248,6 +249,7 @@ fn b31_a_watch_that_is_not_allowed_is_replaced_by_lists() {
     pod/web-0 evicted
     node/b31w-a drained
     --- stderr
+    Note: StatefulSet b31w/web has only one replica, so it is down until its replacement is Ready: b31w/web-0
     Warning: cannot watch pods, so evacuate lists them every 2s
     b31w-a: drained in TIME; 1 pod gone: 1 to b31w-b
       hint: after the maintenance, run 'kubectl evacuate b31w-a --uncordon'

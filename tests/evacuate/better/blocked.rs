@@ -105,6 +105,7 @@ fn b04_without_the_right_to_read_budgets_the_server_names_them() {
     evicting pod b04s/web-0
     --- stderr
     Warning: cannot list poddisruptionbudgets.policy, so evacuate learns what budgets allow only from the server's responses: not allowed
+    Note: StatefulSet b04s/web has only one replica, so it is down until its replacement is Ready: b04s/web-0
     Warning: the eviction of b04s/web-0 is blocked: The disruption budget web needs 1 healthy pods and has 1 currently
     b04s-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b04s-a --uncordon' to restore it
@@ -151,6 +152,7 @@ fn b07_two_budgets_on_one_pod_are_explained_and_the_others_go_on() {
     --- stderr
     Warning: 2 budgets match this pod (tier, web), which the eviction API does not support: b07/web-0
       hint: make their selectors disjoint, or delete one of them
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: b07/free-0, b07/web-0
     b07-a: not drained in TIME; 1 pod gone: 1 to b07-b; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b07-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
@@ -187,6 +189,7 @@ fn b08_a_denied_eviction_is_tried_again_until_the_deadline() {
     node/b08-a cordoned
     evicting pod b08/db-0
     --- stderr
+    Note: StatefulSet b08/db has only one replica, so it is down until its replacement is Ready: b08/db-0
     Warning: pod b08/db-0: pods "db-0" is forbidden: ValidatingAdmissionPolicy 'b08' with binding 'b08' denied request: b08 says no
     b08-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b08-a --uncordon' to restore it

@@ -43,11 +43,11 @@ fn b01_a_denied_cordon_ends_the_run_and_the_others_are_taken_back() {
     let expression = "!(has(object.spec.unschedulable) && object.spec.unschedulable)";
     policy(cluster, "b01-no-cordons", "UPDATE", "nodes", &concerns, expression);
     wait_for("the policy", testsupport::DEFAULT_TIMEOUT, || {
-        let ran = evacuate(cluster, &[&b, "--dry-run=server"]);
+        let ran = evacuate(cluster, &[&b, "--dry-run=server", "--allow-outage"]);
         (ran.code == Some(1)).then_some(())
     });
     let (before, mark) = (living(&ns), cluster.audit().mark());
-    let ran = evacuate(cluster, &[&a, &b, &c]).expect(1);
+    let ran = evacuate(cluster, &[&a, &b, &c, "--allow-outage"]).expect(1);
     lift(cluster, "b01-no-cordons");
     assert_run!(ran, @r#"
     --- stderr
@@ -85,11 +85,14 @@ fn b19_a_refused_preflight_writes_nothing() {
     assert_run!(ran, @"
     --- stderr
     error: refused to evacuate b19-a; nothing was changed
+      cause: the last Ready replicas of StatefulSet b19/data, StatefulSet b19/web fit on no other node: this run empties every node (b19/data-0, b19/web-0)
       cause: cannot delete Pods with local storage (use --delete-emptydir-data to override): b19/data-0
       cause: cannot delete Pods that declare no controller (use --force to override): b19/bare
       cause: budget b19/web (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (b19/web-0)
+      hint: add a node
       hint: with --delete-emptydir-data, the data in their emptyDir volumes is lost
       hint: change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
+      hint: to accept the outage, re-run with --allow-outage
     --- exit Some(3)
     ");
     assert_eq!(writes(&ns, mark), [""; 0]);
@@ -173,7 +176,7 @@ fn b27_a_node_that_someone_uncordons_is_left_alone() {
     let [a] = ns.nodes(["a"]);
     ns.statefulset("slow", 1, &Shape::new().never_stops().grace(60));
     ns.wait_pods_ready(1);
-    let mut live = Live::start(command(cluster, &[&a]));
+    let mut live = Live::start(command(cluster, &[&a, "--allow-outage"]));
     live.wait_for("evicting pod b27/slow-0");
     cordon(cluster, &a, false);
     let ran = live.finish().expect(4);
@@ -206,7 +209,7 @@ fn b32_a_pod_that_arrives_between_check_and_cordon_forbids_the_work() {
     let link = cluster.link();
     link.delay(Duration::from_millis(400));
     let mark = cluster.audit().mark();
-    let live = Live::start(command_with(cluster, link.kubeconfig(), &[&a]));
+    let live = Live::start(command_with(cluster, link.kubeconfig(), &[&a, "--allow-outage"]));
     // The dry run of the cordon comes after the check. Its response is delayed, and with it the cordon.
     wait_for("the dry run", testsupport::DEFAULT_TIMEOUT, || {
         let asked = asked(&ns, mark);

@@ -142,6 +142,7 @@ fn b13_ctrl_c_says_what_is_done_and_what_is_not() {
             evicting pod b13/slow-0
             pod/fast-0 evicted
             --- stderr
+            Note: 2 workloads have only one replica, so each is down until its replacement is Ready: b13/fast-0, b13/slow-0
             b13-a: not drained in TIME; 1 pod gone; 1 pod remaining
               hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b13-a --uncordon' to restore it
             NODE   REMAINING POD   STATE   REASON

@@ -50,6 +50,7 @@ fn b09_a_late_pod_that_forbids_the_work_stays_and_the_rest_goes_on() {
     evicting pod b09r/web-0
     pod/web-0 evicted
     --- stderr
+    Note: StatefulSet b09r/web has only one replica, so it is down until its replacement is Ready: b09r/web-0
     error: cannot evict pod b09r/bare: it declares no controller (use --force to override)
     error: unable to drain node "b09r-a": 1 pod remains on it
     b09r-a: not drained in TIME; 1 pod gone: WHERE; 1 pod remaining
@@ -76,7 +77,7 @@ fn b10_a_pod_that_is_pinned_to_the_node_comes_back_and_is_reported() {
     ns.replicaset("web", 1, &Shape::new().on(&a).stops_in("5s"));
     ns.wait_pods_ready(1);
     let mark = cluster.audit().mark();
-    let ran = evacuate(cluster, &[&a, "--timeout=60s"]).expect(0);
+    let ran = evacuate(cluster, &[&a, "--timeout=60s"]).expect(4);
     // The number of replacements depends on the timing.
     let warned = ran
         .stderr
@@ -96,7 +97,7 @@ fn b10_a_pod_that_tolerates_the_cordon_comes_back_and_is_reported_once() {
     ns.replicaset("agent", 3, &Shape::new().tolerates_all().stops_in("5s"));
     let before = ns.wait_pods_ready(3);
     let mark = cluster.audit().mark();
-    let ran = evacuate(cluster, &incident("evacuate NODE", &[&a])).expect(0);
+    let ran = evacuate(cluster, &incident("evacuate NODE", &[&a])).expect(4);
     let sent = evictions(&ns, mark);
     let expected: BTreeMap<String, Vec<u16>> = before
         .iter()
@@ -242,6 +243,7 @@ fn b21_a_finalizer_on_a_pod_is_named() {
     --- stderr
     Warning: 1 pod has finalizer example.com/hold (owner unknown): b21/web-0
       hint: it stays Terminating until the finalizers are removed; 'kubectl finalize pod' shows who should remove them
+    Note: StatefulSet b21/web has only one replica, so it is down until its replacement is Ready: b21/web-0
     Warning: pod b21/web-0 is still Terminating after its grace period, held by finalizer example.com/hold (owner unknown)
       hint: 'kubectl finalize pod web-0 -n b21' shows what to do
     b21-a: not drained in TIME; 0 pods gone; 1 pod remaining

@@ -24,6 +24,7 @@ fn k01_rc_managed_pod() {
             pod/rc-HASH evicted
             node/k01-evict-a drained
             --- stderr
+            Note: ReplicationController k01-evict/rc has only one replica, so it is down until its replacement is Ready: k01-evict/rc-HASH
             k01-evict-a: drained in TIME; 1 pod gone: 1 to k01-evict-b
               hint: after the maintenance, run 'kubectl evacuate k01-evict-a --uncordon'
             --- exit Some(0)

@@ -223,6 +223,7 @@ fn b18_a_node_that_falls_silent_meanwhile() {
     node/b18s-a cordoned
     evicting pod b18s/web-HASH
     --- stderr
+    Note: Deployment b18s/web has only one replica, so it is down until its replacement is Ready: b18s/web-HASH
     Warning: the kubelet of node/b18s-a has stopped reporting, so its pods cannot finish terminating; if the machine is powered off, re-run with --powered-off
     b18s-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b18s-a --uncordon' to restore it

@@ -76,10 +76,8 @@ pub fn marks(cluster: &Cluster) {
       hint: evictions ignore this label; check with its owner
     Warning: medik8s must not remediate 1 node, as during maintenance (remediation.medik8s.io/exclude-from-remediation=true): marks-a
       hint: evictions ignore this label; check with its owner
-    Note: this run evicts all 2 Ready replicas of marks/keep: marks/keep-0, marks/keep-1
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
-    Note: the drain affects the only Ready replica of marks/finish: marks/finish-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: this run evicts all Ready replicas of StatefulSet marks/keep, and the last one waits for a Ready replacement: marks/keep-0, marks/keep-1
+    Note: StatefulSet marks/finish has only one replica, so it is down until its replacement is Ready: marks/finish-0
     Note: the run takes at most 30s (the longest grace period, of pod marks/finish-0)
     --- exit Some(0)
     ");

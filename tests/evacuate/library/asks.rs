@@ -89,8 +89,7 @@ fn e04_the_preview_counts_what_is_left_out() {
     node/e04-preview-a: 1 pod leaves, 1 not selected by --pod-selector
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     e04-preview   db-0   evict   0s   fits on 1 node
-    Note: the drain affects the only Ready replica of e04-preview/db: e04-preview/db-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: StatefulSet e04-preview/db has only one replica, so it is down until its replacement is Ready: e04-preview/db-0
     --- exit Some(0)
     ");
 }
@@ -139,8 +138,7 @@ fn d01_server_dry_run_of_evictions() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     d01   db-0   evict   10m   fits on 1 node
     d01   db-1   evict   10m   fits on 1 node
-    Note: this run evicts all 2 Ready replicas of d01/db: d01/db-0, d01/db-1
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
+    Note: this run evicts all Ready replicas of StatefulSet d01/db, and the last one waits for a Ready replacement: d01/db-0, d01/db-1
     Note: the run takes at most 10m (the longest grace period, of pod d01/db-0)
     --- exit Some(0)
     ");
@@ -168,8 +166,7 @@ fn d02_server_dry_run_of_deletions() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     d02   db-0   delete   10m   fits on 1 node
     d02   db-1   delete   10m   fits on 1 node
-    Note: this run evicts all 2 Ready replicas of d02/db: d02/db-0, d02/db-1
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
+    Note: this run evicts all Ready replicas of StatefulSet d02/db, and the last one waits for a Ready replacement: d02/db-0, d02/db-1
     Note: the run takes at most 10m (the longest grace period, of pod d02/db-0)
     --- exit Some(0)
     ");

@@ -65,6 +65,7 @@ fn w03_never_deleted_times_out() {
     node/w03-a cordoned
     evicting pod w03/rs-HASH
     --- stderr
+    Note: ReplicaSet w03/rs has only one replica, so it is down until its replacement is Ready: w03/rs-HASH
     w03-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate w03-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
@@ -91,6 +92,7 @@ fn w04_interrupted() {
     node/w04-a cordoned
     evicting pod w04/rs-HASH
     --- stderr
+    Note: ReplicaSet w04/rs has only one replica, so it is down until its replacement is Ready: w04/rs-HASH
     w04-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate w04-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
@@ -115,6 +117,7 @@ fn w05_does_not_wait_longer_than_asked() {
     pod "rs-HASH" has DeletionTimestamp older than 1 seconds, skipping
     node/w05-a drained
     --- stderr
+    Note: ReplicaSet w05/rs has only one replica, so it is down until its replacement is Ready: w05/rs-HASH
     w05-a: partly drained in TIME; 0 pods gone; still on it: 1 pod Terminating for longer than --skip-wait-for-delete-timeout
     NODE   REMAINING POD   STATE   REASON
     w05-a   w05/rs-HASH   NotStarted   Terminating for longer than --skip-wait-for-delete-timeout

@@ -45,6 +45,7 @@ fn p04_budget_that_blocks_is_named() {
     --- stderr
     Warning: budget p04/db (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (p04/db-0)
       hint: evacuate waits until you change the budget
+    Note: StatefulSet p04/db has only one replica, so it is down until its replacement is Ready: p04/db-0
     p04-a: not drained in TIME; 0 pods gone; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate p04-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
@@ -90,6 +91,7 @@ fn p05_two_budgets_are_explained() {
       hint: make their selectors disjoint, or delete one of them
     Warning: 2 budgets match this pod (one, two), which the eviction API does not support: p05/db-1
       hint: make their selectors disjoint, or delete one of them
+    Note: StatefulSet p05/web has only one replica, so it is down until its replacement is Ready: p05/web-0
     p05-a: not drained in TIME; 1 pod gone: 1 to p05-b; 2 pods remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate p05-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON

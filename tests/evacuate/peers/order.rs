@@ -65,7 +65,7 @@ fn p06_the_next_tier_goes_when_the_previous_is_gone() {
     place.ns.statefulset("usual", 2, &shape);
     place.ns.wait_pods_ready(6);
     let mark = place.cluster().audit().mark();
-    let ran = place.evacuate(&["--order=priority"]).expect(0);
+    let ran = place.evacuate(&["--order=priority", "--allow-outage"]).expect(0);
     let tiers: [&[&str]; 3] = [&["low-0", "low-1"], &["usual-0", "usual-1"], &["high-0", "high-1"]];
     assert_tiers(&times(&place, mark), &tiers);
     let going = ran.stdout.lines().filter_map(|l| l.strip_prefix("evicting pod p06/"));

@@ -75,8 +75,7 @@ fn r05_a_node_whose_annotations_are_at_their_limit() {
     node/r05-full-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r05-full   slow-HASH   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of r05-full/slow: r05-full/slow-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment r05-full/slow has only one replica, so it is down until its replacement is Ready: r05-full/slow-HASH
     Note: the run takes at most 30s (the longest grace period, of pod r05-full/slow-HASH)
     Warning: evacuate can cordon node/r05-full-a only without annotations, because the server refuses them: Node "r05-full-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-full-a', then 'kubectl evacuate r05-full-a --uncordon', which removes only the conditions
     --- exit Some(0)
@@ -139,8 +138,7 @@ fn r05_a_policy_that_forbids_annotations_allows_the_cordon_and_the_way_back() {
     budget/r05-policy/web (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
     Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (r05-policy/web-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
-    Note: the drain affects the only Ready replica of r05-policy/web: r05-policy/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment r05-policy/web has only one replica, so it is down until its replacement is Ready: r05-policy/web-HASH
     Note: the run can take longer than 30s (the longest grace period, of pod r05-policy/web-HASH), because a blocked pod may never be allowed to leave
     Warning: evacuate can cordon node/r05-policy-a only without annotations, because the server refuses them: nodes "r05-policy-a" is forbidden: ValidatingAdmissionPolicy 'r05-frozen' with binding 'r05-frozen' denied request: r05-frozen says no. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-policy-a', then 'kubectl evacuate r05-policy-a --uncordon', which removes only the conditions
     Warning: the API server would refuse the eviction now: The disruption budget web needs 1 healthy pods and has 1 currently (r05-policy/web-HASH)
@@ -235,8 +233,7 @@ fn r05_without_the_right_to_write_leases_the_lock_is_an_annotation() {
     node/r05-rights-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r05-rights   slow-HASH   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of r05-rights/slow: r05-rights/slow-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment r05-rights/slow has only one replica, so it is down until its replacement is Ready: r05-rights/slow-HASH
     Note: the run takes at most 30s (the longest grace period, of pod r05-rights/slow-HASH)
     Warning: this run cannot write a Lease in namespace kube-public (not allowed), so it locks the node with an annotation; the Role kubectl-evacuate-lock gives this permission
     --- exit Some(0)

@@ -219,8 +219,7 @@ fn r10_running_jobs_finish_and_the_rest_is_evicted_at_once() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r10   import-HASH   wait for Job   30s
     r10   web-0   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of r10/web: r10/web-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: StatefulSet r10/web has only one replica, so it is down until its replacement is Ready: r10/web-0
     Note: the run can take longer than 30s (the longest grace period, of pod r10/import-HASH), because Jobs finish first
     Note: node/r10-a would wait until the Jobs of 1 pod finish
     --- exit Some(0)

@@ -88,6 +88,7 @@ fn r48_a_kubelet_that_keeps_the_lock_fresh_does_not_forbid_the_evacuation() {
         pod/slow-HASH evicted
         node/r48-a drained
         --- stderr
+        Note: Deployment r48/slow has only one replica, so it is down until its replacement is Ready: r48/slow-HASH
         Warning: node/r48-a: taking over from root on elsewhere (run RUN, pid PID, started TIME ago, last seen TIME ago), because of --take-over
         r48-a: drained in TIME; 1 pod gone: WHERE
           hint: after the maintenance, run 'kubectl evacuate r48-a --uncordon'

@@ -228,7 +228,10 @@ fn r11_a_node_empties_itself() {
     place.ns.pdb("web", json!({"minAvailable": 1}));
     place.ns.wait_pods_ready(2);
     let kubelet = cluster.kubelet_kubeconfig(&place.node);
-    let shown = kit::run(place.command(&kubelet, &["--dry-run=server"])).expect(0);
+    kit::run(place.command(&kubelet, &[]))
+        .expect(3)
+        .says("you cannot list the pods of other nodes");
+    let shown = kit::run(place.command(&kubelet, &["--dry-run=server", "--allow-outage"])).expect(0);
     assert_run!(shown, @"
     node/r11-a cordoned (server dry run)
     evicting pod r11/web-HASH (server dry run)
@@ -249,7 +252,7 @@ fn r11_a_node_empties_itself() {
     --- exit Some(0)
     ");
     assert!(!place.is_cordoned());
-    let ran = kit::run(place.command(&kubelet, &[])).expect(0);
+    let ran = kit::run(place.command(&kubelet, &["--allow-outage"])).expect(0);
     assert_eq!(place.ns.pods_on(&place.node), [""; 0], "{}", ran.text());
     for warning in shown.stderr.lines().filter(|line| line.starts_with("Warning: ")) {
         assert_eq!(ran.stderr.matches(warning).count(), 1, "{warning}\n{}", ran.text());

@@ -72,18 +72,18 @@ fn a_database_on_a_local_disk_goes_down_by_name() {
     let place: Place = place("local");
     database(&place, disk(&place.ns, HOST, &place.node));
     let obstacle: &str = "the volume of its claim data (kubernetes.io/hostname=local-a) excludes local-b";
-    let preview: String = one_screen(&place, &["--dry-run=client"], 0);
-    assert!(preview.contains("StatefulSet local/db fits on no other node") && preview.contains("--require-room"));
+    let preview: String = one_screen(&place, &["--dry-run=client"], 3);
+    assert!(preview.contains("StatefulSet local/db fits on no other node") && preview.contains("--allow-outage"));
     assert_eq!(preview.matches("claim data").count(), 1, "{preview}");
     assert!(one_screen(&place, &["--require-room"], 3).contains(obstacle));
     place.assert_untouched();
 
-    let screen: String = one_screen(&place, &[], 0);
+    let screen: String = one_screen(&place, &["--allow-outage"], 0);
     let down: String = format!("StatefulSet local/db has no Ready pod: pod db-0 gets no node: {obstacle}");
     assert!(screen.contains(&down), "{screen}");
     place.evacuate(&["--uncordon"]).expect(0);
     place.ns.wait_pods_ready(1);
-    let document: Value = place.evacuate(&["-o", "json"]).expect(0).json();
+    let document: Value = place.evacuate(&["--allow-outage", "-o", "json"]).expect(0).json();
     let mut findings = document["findings"].as_array().unwrap().iter();
     assert!(
         findings.any(|one| one["id"] == "workload-down" && one["evidence"].as_str().unwrap().starts_with(&down)),

@@ -171,8 +171,11 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     assert_run!(refused, @"
     --- stderr
     error: refused to evacuate r01-pinned-a; nothing was changed
+      cause: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
       cause: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
+      hint: remove the host name from its nodeSelector
       hint: re-run without --on-blocked=fail to cordon the node and wait for the operator of Cluster rook (r01.example.com)
+      hint: to accept the outage, re-run with --allow-outage
     --- exit Some(3)
     ");
     place.assert_untouched();

@@ -49,7 +49,7 @@ fn with_right(place: &Place, right: Rule, args: &[&str]) -> Ran {
 }
 
 #[test]
-fn pod_security_refuses_the_run_until_it_is_forced() {
+fn pod_security_refuses_the_run_until_the_outage_is_accepted() {
     needs!(23, "Pod Security");
     let place: Place = both_here("outage-psa", "Deployment");
     restrict(&place);
@@ -69,7 +69,7 @@ fn pod_security_refuses_the_run_until_it_is_forced() {
 }
 
 #[test]
-fn without_the_right_to_ask_the_result_names_the_outage() {
+fn without_the_right_to_ask_the_last_pod_stays_with_the_reason() {
     needs!(23, "Pod Security");
     let place: Place = both_here("outage-set", "StatefulSet");
     restrict(&place);
@@ -77,8 +77,8 @@ fn without_the_right_to_ask_the_result_names_the_outage() {
         .evacuate(&[])
         .expect(3)
         .says("StatefulSet outage-set/web would be left");
-    let ran: Ran = with_right(&place, Rule::allow("list", "events"), &[]).expect(0);
-    ran.says("StatefulSet outage-set/web has no pod")
+    let ran: Ran = with_right(&place, Rule::allow("list", "events"), &["--wait-replacements=3s"]).expect(4);
+    ran.says("it is the last Ready pod of StatefulSet outage-set/web")
         .says("violates PodSecurity");
     let line: String = ran.printed("kubectl describe");
     kit::kubectl(

@@ -95,16 +95,19 @@ fn r08_what_is_passed_over_is_left() {
     assert_partial(&place, &ran, "db-0", "NotStarted");
 }
 
-/// The same for a pod that came back.
+/// A pod that came back is not left on purpose.
 #[test]
 fn r08_what_came_back_is_left() {
     let place = Place::new("r08back");
     let shape = Shape::new().only(&place.node).tolerates_all().stops_in("2s");
     place.ns.replicaset("rs", 1, &shape);
     place.ns.wait_pods_ready(1);
-    let ran = place.evacuate(&["-o", "json"]).expect(0);
-    let on_node = place.ns.pods_on(&place.node);
-    assert_text!(assert_partial(&place, &ran, on_node.last().unwrap(), "Returned"), @"1 pod gone; still on it: 1 pod that came back (run RUN)");
+    let document = place.evacuate(&["-o", "json"]).expect(4).json();
+    assert_eq!(
+        (&document["nodes"][0]["state"], &document["remaining"][0]["state"]),
+        (&json!("NotDrained"), &json!("Returned"))
+    );
+    assert_eq!(drained(&place).0, "False");
 }
 
 #[test]
@@ -126,6 +129,7 @@ fn r12_a_finalizer_that_holds_a_pod_is_named_after_its_grace() {
     --- stderr
     Warning: 1 pod has finalizer example.com/hold (owner unknown): r12/db-0
       hint: it stays Terminating until the finalizers are removed; 'kubectl finalize pod' shows who should remove them
+    Note: StatefulSet r12/db has only one replica, so it is down until its replacement is Ready: r12/db-0
     Warning: pod r12/db-0 is still Terminating after its grace period, held by finalizer example.com/hold (owner unknown)
       hint: 'kubectl finalize pod db-0 -n r12' shows what to do
     r12-a: not drained in TIME; 0 pods gone; 1 pod remaining
@@ -139,6 +143,7 @@ fn r12_a_finalizer_that_holds_a_pod_is_named_after_its_grace() {
     --- stderr
     Warning: 1 pod has finalizer kueue.x-k8s.io/managed (removed by kueue-controller-manager): r12k/db-0
       hint: it stays Terminating until the finalizers are removed; 'kubectl finalize pod' shows who should remove them
+    Note: StatefulSet r12k/db has only one replica, so it is down until its replacement is Ready: r12k/db-0
     Warning: pod r12k/db-0 is still Terminating after its grace period, held by finalizer kueue.x-k8s.io/managed (removed by kueue-controller-manager)
       hint: 'kubectl finalize pod db-0 -n r12k' shows what to do
     r12k-a: not drained in TIME; 0 pods gone; 1 pod remaining
@@ -170,8 +175,7 @@ fn r12_the_longest_grace_period_is_said_before_and_durations_are_human() {
     r12g   slow-0   evict   7d   fits on 1 node
     Warning: the run takes at most 7d (the longest grace period, of pod r12g/slow-0)
       hint: use --grace-period to give pods less time to stop, or --timeout to limit the run
-    Note: the drain affects the only Ready replica of 2 workloads: r12g/db, r12g/slow (r12g/db-0, r12g/slow-0)
-      hint: after the eviction, each workload is unavailable until its replacement is Ready
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: r12g/db-0, r12g/slow-0
     --- exit Some(0)
     ");
     let ran = place.evacuate(&["--timeout=2s"]).expect(5);
@@ -261,8 +265,7 @@ fn r13_pods_that_cannot_leave_now_are_counted_once() {
     r13   alone   refused   30s   not replaced: it has no controller
     r13   db-0   evict   30s   fits on 1 node
     Refused: cannot delete Pods that declare no controller (use --force to override): r13/alone
-    Note: the drain affects the only Ready replica of r13/db: r13/db-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: StatefulSet r13/db has only one replica, so it is down until its replacement is Ready: r13/db-0
     Note: the run takes at most 30s (the longest grace period, of pod r13/alone)
     error: refused to evacuate r13-a; nothing was changed
     --- exit Some(3)
@@ -289,6 +292,7 @@ fn r13_what_was_said_before_the_run_is_not_said_again() {
       hint: make their selectors disjoint, or delete one of them
     Warning: budget r13w/db (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (r13w/db-0)
       hint: evacuate waits until you change the budget
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: r13w/db-0, r13w/web-0
     r13w-a: not drained in TIME; 0 pods gone; 2 pods remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate r13w-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON

@@ -107,8 +107,7 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
     node/r07-resize-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r07-resize   web-HASH   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of r07-resize/web: r07-resize/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment r07-resize/web has only one replica, so it is down until its replacement is Ready: r07-resize/web-HASH
     Note: the run takes at most 30s (the longest grace period, of pod r07-resize/web-HASH)
     --- exit Some(0)
     ");
@@ -149,7 +148,7 @@ fn r07_labels_of_namespaces() {
     let affinity = json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}});
     ns.deployment("web", 1, &Shape::new().spec(json!({"affinity": affinity})));
     ns.wait_pods_ready(2);
-    let shown = kit::evacuate(cluster, &[&a, "--dry-run=client"]).expect(0);
+    let shown = kit::evacuate(cluster, &[&a, "--dry-run=client", "--allow-outage"]).expect(0);
     assert_run!(shown, @"
     node/r07-names-a cordoned (dry run)
     evicting pod r07-names/web-HASH (dry run)

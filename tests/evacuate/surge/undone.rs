@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, Shape, stretched, wait_for};
+use testsupport::{DEFAULT_TIMEOUT, Live, Shape, on_terminal, stretched, wait_for};
 
 use crate::{
     kit::{self},
-    scene::rights,
+    scene::{is_locked, rights},
 };
 
 use super::kit::*;
@@ -55,6 +55,19 @@ fn surge_is_undone_by_ctrl_c() {
     --- exit Some(130)
     ");
     stage.undone(&ran);
+}
+
+#[test]
+fn surge_is_undone_when_the_terminal_is_closed() {
+    let stage = Stage::new("surge-hup", 1, |s| s.ready_after("60s"));
+    let (place, cluster) = (&stage.place, stage.place.cluster());
+    let live = Live::start(on_terminal(&place.command(cluster.kubeconfig(), &["--surge"]), "xterm"));
+    surging(&place.ns, 2);
+    live.signal("KILL");
+    wait_for("the lock to be released", DEFAULT_TIMEOUT, || {
+        (!is_locked(cluster, &place.node)).then_some(())
+    });
+    stage.undone(&live.finish());
 }
 
 #[test]

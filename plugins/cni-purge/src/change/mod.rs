@@ -93,7 +93,9 @@ impl<'a> Changer<'a> {
             self.ui.status("nothing was changed (dry run)");
             return Ok(None);
         };
-        self.backup.prepare().map_err(|error| error.with_exit(Exit::Refused))?;
+        self.backup
+            .prepare_for(1)
+            .map_err(|error| error.with_exit(Exit::Refused))?;
         lock_network(permit, &self.api, &self.ui).await?;
         Ok(Some(Permitted { changer: self, permit }))
     }

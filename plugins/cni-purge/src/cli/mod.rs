@@ -19,9 +19,9 @@ use upkeep::{
     ssh::SshArgs,
 };
 
-use self::removal::RemovalArgs;
 pub use self::{
     command::{COMMANDS, Wanted},
+    removal::RemovalArgs,
     server::Server,
 };
 use crate::checks;

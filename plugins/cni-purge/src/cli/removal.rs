@@ -6,7 +6,7 @@ use clap::{
     ValueEnum as _,
     builder::{PossibleValuesParser, TypedValueParser},
 };
-use evacuate::{Allowed, Options, PoweredOff};
+use evacuate::{Allowed, OnOutage, Options, PoweredOff};
 use upkeep::args::{DryRun, parse_duration};
 
 use crate::decide::target::Mode;
@@ -27,17 +27,21 @@ pub struct RemovalArgs {
     #[arg(long, value_name = "CNI", value_parser = ["cilium"], conflicts_with_all = ["nodes_only", "rescue", "nodes"])]
     pub replace_with: Option<String>,
 
-    /// With --replace-with: continue although these checks fail
-    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption", "Versions", "DNS", "Policies", "Paths"], ignore_case = true, requires = "replace_with")]
+    /// For a migration, or the removal of an installed CNI: continue although these checks fail
+    #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = ["BGP", "Encryption", "Versions", "DNS", "Policies", "Isolation", "CalicoPolicies", "Paths", "Successor"], ignore_case = true, conflicts_with_all = ["nodes_only", "rescue"])]
     pub ignore_preflight_errors: Vec<String>,
 
-    /// Also evict pods that no controller re-creates, after a backup
+    /// Also evict pods that no controller re-creates, and with --rescue end those that never restart, after a backup
     #[arg(long, conflicts_with = "nodes_only")]
     pub force: bool,
 
     /// Also evict pods with emptyDir volumes, whose data is deleted
     #[arg(long, alias = "delete-local-data", conflicts_with = "nodes_only")]
     pub delete_emptydir_data: bool,
+
+    /// While nodes are emptied, accept that workloads are down whose last Ready pods cannot move
+    #[arg(long, conflicts_with_all = ["nodes_only", "rescue"])]
+    pub allow_outage: bool,
 
     /// Confirm that Argo CD, Flux or a similar tool no longer installs the CNI
     #[arg(long, conflicts_with = "nodes_only")]
@@ -89,6 +93,11 @@ impl RemovalArgs {
                 delete_empty_dir: self.delete_emptydir_data,
                 ..Allowed::default()
             },
+            on_outage: if self.allow_outage {
+                OnOutage::Allow
+            } else {
+                OnOutage::Refuse
+            },
             wait_detach: true,
             powered_off: PoweredOff::No,
             timeout: self.drain_timeout.filter(|time| !time.is_zero()),
@@ -103,6 +112,14 @@ impl RemovalArgs {
         self.ignore_preflight_errors
             .iter()
             .any(|name| name.eq_ignore_ascii_case(check))
+    }
+
+    /// This command, with these checks ignored as well.
+    pub fn ignoring(&self, checks: &str) -> String {
+        let all: String = [&self.ignore_preflight_errors[..], &[checks.to_owned()]]
+            .concat()
+            .join(",");
+        upkeep::ui::rerun([format!("--ignore-preflight-errors={all}").as_str()])
     }
 
     /// `--dry-run`.

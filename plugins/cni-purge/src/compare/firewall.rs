@@ -4,6 +4,8 @@ pub(super) mod firewalld;
 mod rules;
 mod ufw;
 
+use std::net::{IpAddr, Ipv4Addr};
+
 use ipnet::IpNet;
 use upkeep::health::methods::has_port;
 
@@ -133,6 +135,15 @@ impl Allowed<'_> {
 /// The interface with the InternalIP.
 pub(super) fn uplink<'a>(node: &Node<'a>) -> Option<&'a str> {
     Some(&node.link_with(internal_ip(node.object?)?)?.name)
+}
+
+/// The addresses of the other nodes. A tunnel that accepts any other sender lets it into the pod network.
+fn senders(scene: &Scene<'_>, node: &Node<'_>) -> Vec<IpNet> {
+    let others = scene.cluster.nodes.iter().filter(|other| other.name != node.name);
+    let addresses = others
+        .flat_map(|other| &other.addresses)
+        .filter_map(|text| text.parse::<Ipv4Addr>().ok());
+    IpNet::aggregate(&addresses.map(|address| IpAddr::from(address).into()).collect())
 }
 
 fn has_other_nodes(sources: &[IpNet], scene: &Scene<'_>, node: &Node<'_>) -> bool {

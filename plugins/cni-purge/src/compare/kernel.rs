@@ -63,11 +63,14 @@ fn assignments<'a>(host: &'a HostFacts, name: &str) -> Vec<Assignment<'a>> {
 /// Adds the steps that set a value now, and after each boot.
 fn corrected(mut problem: Problem, host: &HostFacts, name: &str, right: &str, mut steps: Vec<KernelStep>) -> Problem {
     let old: String = host.kernel.get(name).map_or(right, String::as_str).to_owned();
-    steps.push(KernelStep::Set {
-        name: name.to_owned(),
-        old,
-        new: right.to_owned(),
-    });
+    // A module that is not loaded has no value yet.
+    if old != right || !steps.is_empty() {
+        steps.push(KernelStep::Set {
+            name: name.to_owned(),
+            old,
+            new: right.to_owned(),
+        });
+    }
     let mut all: Vec<Assignment<'_>> = assignments(host, name);
     if let Some(winner) = all.last_mut().filter(|winner| winner.value != right) {
         problem.details.push(format!(
@@ -139,7 +142,10 @@ pub fn settings(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
                     },
                 ],
             ),
-            false => (setting.problem(node.local)?, Vec::new()),
+            false => match setting.problem(node.local) {
+                Some(text) => (text, Vec::new()),
+                None => return returning(node, &setting, &name),
+            },
         };
         Some(corrected(
             Problem::new("C16", topic, node.name, text).level(setting.level),
@@ -150,6 +156,20 @@ pub fn settings(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
         ))
     });
     Some(each.collect())
+}
+
+/// The value is right now, for example because a new pod has turned forwarding on, but a file would change it again.
+fn returning(node: &Node<'_>, setting: &KernelSetting, name: &str) -> Option<Problem> {
+    // Cilium writes a file of its own against the defaults of distributions for rp_filter.
+    assignments(node.host, name)
+        .last()
+        .filter(|winner| winner.value == "0" && setting.right == "1")?;
+    let text: String = format!(
+        "{} is 1 now, but a file sets it to 0 at the next boot or reload",
+        setting.name
+    );
+    let problem = Problem::new("C16", Topic::Other, node.name, text).level(Level::Warn);
+    Some(corrected(problem, node.host, name, setting.right, Vec::new()))
 }
 
 /// The setting of one interface wins over `ip_forward`.

@@ -155,7 +155,10 @@ fn a_route_has_to_fit_the_backend() {
 fn ufw_is_named_only_after_a_loss_and_for_a_closed_port() {
     let loss: [Found; 1] = [Found::new(Topic::LostPackets, on_nodes("C30", Vec::new(), ""))];
     for (rule, wanted) in [
-        ("8472/tcp  ALLOW IN  Anywhere", Some("'ufw allow 8472/udp")),
+        (
+            "8472/tcp  ALLOW IN  Anywhere",
+            Some("'ufw allow proto udp from 10.0.0.2/32 to any port 8472"),
+        ),
         ("8000:9000,51820/udp  ALLOW IN  Anywhere", None),
         ("Anywhere  ALLOW IN  10.0.0.0/24", None),
     ] {

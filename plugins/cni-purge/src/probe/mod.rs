@@ -55,6 +55,8 @@ pub struct Probe<'a> {
     pub fresh: &'a [&'a str],
     /// Otherwise it leaves out the nodes without a suitable pod.
     pub starts_pods: bool,
+    /// Whether the result is incomplete if a node has no pod to send from.
+    pub needs_each_node: bool,
     pub beyond: Beyond<'a>,
 }
 
@@ -101,6 +103,18 @@ impl Probe<'_> {
                 ));
             }
         }
+        let mut ports = self.beyond.services.iter().flat_map(|service| &service.ports);
+        if self.kinds.contains(&Kind::NodePort)
+            && targets.node_port.is_none()
+            && ports.any(|port| port.node_port.is_some())
+        {
+            let text: &str =
+                "NodePorts are untested: none of them uses TCP, has 1 to 20 Ready endpoints, and is free of policies";
+            gaps.push(Unread {
+                level: Level::Info,
+                ..unread(text.to_owned(), "")
+            });
+        }
         let mut nodes = self.look(&targets, &mut gaps).await;
         let (known, failed): (usize, Vec<String>) =
             (targets.pods.len(), self.add_pods(&nodes, &mut targets, &mut gaps).await);
@@ -138,7 +152,7 @@ impl Probe<'_> {
         report.unread.extend(
             empty
                 .map(|node| Unread {
-                    level: if self.starts_pods { Level::Warn } else { Level::Info },
+                    level: if self.needs_each_node { Level::Warn } else { Level::Info },
                     ..unread(format!("{}: found no pod to send from", node.name), "")
                 })
                 .chain(gaps),

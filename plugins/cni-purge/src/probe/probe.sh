@@ -22,8 +22,10 @@ look() {
 	grep -sHoE -m 1 'pod[0-9a-f]{8}[-_0-9a-f]{28}' $(grep -slx pause /proc/[0-9]*/comm | sed s/comm/cgroup/) /proc/[0-9]*/cgroup |
 		while IFS=/: read -r _ _ pid _ pod; do
 			case $seen in *"$pod"*) continue ;; esac
+			# The monitor of a container of CRI-O runs on the host, in the cgroup of its pod.
+			[ ! "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || continue
 			seen=$seen$pod
-			[ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || section pod "$pid $pod" "$(stack "$pid" 2>/dev/null | head -n 500
+			section pod "$pid $pod" "$(stack "$pid" 2>/dev/null | head -n 500
 				timeout 1 grep -sE -D skip -m 9 -o '^(nameserver|search) .{1,250}' "/proc/$pid/root/etc/resolv.conf")"
 		done
 }

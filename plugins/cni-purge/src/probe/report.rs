@@ -122,6 +122,15 @@ impl<'a> Network<'a> {
         };
         // A NodePort proves nothing if its application does not listen.
         let is_unserved: bool = failing(Kind::Endpoint).next().is_some();
+        if let Some(port) = self.targets.node_port.as_ref().filter(|_| is_unserved) {
+            report.unread.push(unread(
+                format!(
+                    "NodePorts are untested, because the pods of the Service {} accept no connection",
+                    port.service
+                ),
+                "check that its targetPort is the port on which its pods listen",
+            ));
+        }
         let offline: BTreeSet<&String> = failing(Kind::NodeToOutside).collect();
         for (packet, answer) in packets.iter().zip(answers) {
             if packet.kind == Kind::Endpoint || (packet.kind == Kind::NodePort && is_unserved) {

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use evacuate::{ChoosePods, Options, PlacedPod, Roll};
+use evacuate::{ChoosePods, OnOutage, Options, PlacedPod, Roll};
 use futures::future::join_all;
 use upkeep::{
     Error, Exit, Result,
@@ -84,6 +84,15 @@ impl<'a> Installed<'a> {
         };
         let mut found = refusals(&installed.installation, cli.removal.owner_suspended);
         found.extend(installed.departure.refusal().filter(|_| !is_before_move));
+        if let Some(reason) = installed
+            .departure
+            .unproven()
+            .filter(|_| !is_before_move && !cli.removal.ignores("Successor"))
+        {
+            let anyway: String = cli.removal.ignoring("Successor");
+            let hint: String = format!("if it is a leftover, remove its configuration; if it works, run '{anyway}'");
+            found.push(Refusal::new(reason, hint));
+        }
         found.extend(shared_agents(removal));
         if installed.has_agent() {
             found.extend(unfit_nodes(preview));
@@ -121,18 +130,20 @@ impl<'a> Installed<'a> {
         let (flags, is_outage) = (&self.cli.removal, self.departure.is_outage());
         let mut names: Vec<String> = self.departure.nodes.keys().cloned().collect();
         names.sort_by_key(|name| self.control_plane.contains(name));
+        let drain: Options = flags.drain(names);
         Roll {
             connection: self.connection,
             reason: format!("kubectl cni-purge {}", self.cni),
             pods,
             keeps_cordons: is_outage,
             options: Options {
-                parallel: if is_outage { names.len() } else { 1 },
-
+                parallel: if is_outage { drain.names.len() } else { 1 },
+                // The preview announces this outage, which is what the user asks for.
+                on_outage: if is_outage { OnOutage::Allow } else { drain.on_outage },
                 disable_eviction: is_outage,
                 // The controller that detaches volumes can be one of the pods that stop.
                 wait_detach: !is_outage,
-                ..flags.drain(names)
+                ..drain
             },
         }
     }

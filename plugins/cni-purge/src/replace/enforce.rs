@@ -12,7 +12,6 @@ use upkeep::{
 
 use super::{
     facts::{LABEL, NAME},
-    preflight::ignoring,
     switch::Mover,
 };
 use crate::{
@@ -35,6 +34,7 @@ impl Mover<'_> {
                 nodes: &nodes,
                 fresh: &[],
                 starts_pods: true,
+                needs_each_node: true,
                 beyond: Default::default(),
             }
             .paths(earlier),
@@ -90,7 +90,7 @@ impl Mover<'_> {
             return Err(error
                 .next_run(format!(
                     "correct the policies, and re-run; to accept the difference: '{}'",
-                    ignoring(&flags.ignore_preflight_errors, "Paths")
+                    flags.ignoring("Paths")
                 ))
                 .hint(format!(
                     "{} is still installed; the manual shows the way back",

@@ -18,6 +18,7 @@ use evacuate::{PlacedPod, Roll};
 use upkeep::{
     Error, Exit, Result,
     output::{self, Format},
+    report::ObjRef,
     ui::{Ui, list},
 };
 
@@ -38,7 +39,7 @@ use crate::{
         removal::{Removal, preview::Preview},
         target::Mode,
     },
-    gather,
+    gather::{self, installation::helm_values},
     purge::{self, installed::Installed, refuse},
 };
 
@@ -98,6 +99,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, re
     roll.options.names.clone_from(&report.nodes);
     (report.suspended_policies, report.lost_policies) =
         (installed.installation.network_policies.clone(), objects.policies);
+    let mut leaving: Vec<ObjRef> = Vec::new();
     if !report.nodes.is_empty() {
         let plan = roll.plan(ui).await?;
         refusals.extend(plan.check(ui).err().map(|error| {
@@ -106,9 +108,12 @@ async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, re
                 error.hints().join("; "),
             )
         }));
-        report.pods = plan.pods().len();
+        leaving = plan.pods();
+        report.pods = leaving.len();
         report.warnings.extend(plan.losses());
     }
+    let has_begun: bool = report.nodes.len() < facts.nodes.len() || !cordoned.is_empty();
+    refusals.extend(report.unaccepted_policies(&cli.removal, has_begun));
     let cilium = checked(changer, access, &facts, &cordoned, refusals, report).await?;
     if report.nodes.is_empty()
         && cilium.is_final()
@@ -140,7 +145,8 @@ async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, re
         return Ok(());
     };
     if let Some(velero) = velero {
-        velero.run(ui).await?;
+        let name = |pod: ObjRef| format!("{}/{}", pod.namespace.unwrap_or_default(), pod.name);
+        velero.before_evicting(leaving.into_iter().map(name)).run(ui).await?;
     }
     let mover = Mover {
         changer,
@@ -168,7 +174,7 @@ async fn checked<'a>(
     if let Some(cilium) = cilium.filter(|_| report.nodes.is_empty()) {
         return refuse(title, refusals).map(|()| cilium);
     }
-    refusals.extend(facts.refusals(&flags.ignore_preflight_errors));
+    refusals.extend(facts.refusals(flags));
     let repairs = Repairs::read(changer, facts, &mut refusals).await?;
     let settings = facts.settings().ok_or_else(|| {
         Error::refused("found no free private range for Cilium")
@@ -275,14 +281,38 @@ async fn remove(changer: &Changer<'_>, source: &Source<'_>, cilium: &Cilium<'_>)
         maintenance,
     ))
     .await;
-    ui.warning(&report::final_warning(cilium));
-    match removed? {
-        Exit::Done => Ok(()),
-        exit => Err(Error::new(
+    let values: Result<()> = check_helm(changer, cilium).await;
+    let error: Error = match removed {
+        Ok(Exit::Done) => return values,
+        Ok(exit) => Error::new(
             exit,
             format!("all pods use Cilium, but something of {} is left", source.title),
-        )),
-    }
+        ),
+        Err(error) => error,
+    };
+    values.unwrap_or_else(|also| ui.error(&also));
+    Err(error)
+}
+
+/// The migration is complete only when an upgrade of Cilium would leave its policies on.
+async fn check_helm(changer: &Changer<'_>, cilium: &Cilium<'_>) -> Result<()> {
+    let step: String = report::store_final_values(cilium);
+    let Some(release) = cilium.config.meta().annotations.remove("meta.helm.sh/release-name") else {
+        let text: &str = "if you apply the values of the migration again, Cilium turns its policies off";
+        changer
+            .ui
+            .warning(&format!("{text}; with Helm, the final ones are: '{step}'"));
+        return Ok(());
+    };
+    let read = changer.read(async |reader| helm_values(reader, &cilium.agent.namespace, &release).await);
+    let why: &str = match read.await {
+        Ok(Some(values)) if values["policyEnforcementMode"] != "never" => return Ok(()),
+        Ok(Some(_)) => "Helm still has the values of the migration, so its next upgrade would turn policies off",
+        Ok(None) | Err(_) => "cannot read whether Helm still has the values of the migration, which turn policies off",
+    };
+    Err(Error::new(Exit::Incomplete, format!("all pods use Cilium, but {why}"))
+        .hint(format!("store the final values: '{step}'"))
+        .finally())
 }
 
 /// Nodes can have joined meanwhile.

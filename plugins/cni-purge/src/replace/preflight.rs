@@ -9,6 +9,7 @@ use super::{
     values::overlaps,
 };
 use crate::{
+    cli::RemovalArgs,
     decide::{doctor::current, gates::Refusal, removal::NodePlan},
     facts::Local,
 };
@@ -37,10 +38,10 @@ impl Facts<'_> {
     }
 
     /// They apply before Cilium is installed.
-    pub fn refusals(&self, ignored: &[String]) -> Vec<Refusal> {
+    pub fn refusals(&self, flags: &RemovalArgs) -> Vec<Refusal> {
         let optional = |check: &str, reason: String, fix: &str| {
-            (!ignored.iter().any(|name| name.eq_ignore_ascii_case(check)))
-                .then(|| Refusal::new(reason, format!("{fix}; then run '{}'", ignoring(ignored, check))))
+            (!flags.ignores(check))
+                .then(|| Refusal::new(reason, format!("{fix}; then run '{}'", flags.ignoring(check))))
         };
         let has_link = |name: &str| {
             self.nodes
@@ -188,15 +189,6 @@ fn allows_by_address(policy: &Value, pods: &Ipv4Net) -> bool {
                 .filter_map(range)
                 .any(|except| except.contains(pods))
     })
-}
-
-/// This command, with one more check to ignore.
-pub fn ignoring(ignored: &[String], check: &str) -> String {
-    rerun([format!(
-        "--ignore-preflight-errors={}",
-        [ignored, &[check.to_owned()]].concat().join(",")
-    )
-    .as_str()])
 }
 
 impl Cilium<'_> {

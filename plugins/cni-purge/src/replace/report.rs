@@ -6,6 +6,7 @@ use upkeep::ui::{Ui, command, escape, foreign_flags, list, plural, target_flags}
 
 use super::{facts::Cilium, objects::FINAL_VALUES, preflight::CHART, source::Source};
 use crate::facts::Policies;
+use crate::{cli::RemovalArgs, decide::gates::Refusal};
 
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -54,22 +55,40 @@ impl Report {
             ui.paragraph(&format!("This evicts {}; budgets hold.", plural(self.pods, "pod")));
         }
         self.warnings.iter().for_each(|text| ui.warning(&escape(text)));
-        for (Policies { count, names }, effect) in [
+        self.policy_risks().for_each(|(_, text)| ui.warning(&escape(&text)));
+    }
+
+    /// How the migration opens pods that policies isolate now, each with the name of its check.
+    fn policy_risks(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let all = [
             (
+                ISOLATION,
                 &self.suspended_policies,
                 "switched nodes do not enforce these NetworkPolicies until the last node is done",
             ),
             (
+                "CalicoPolicies",
                 &self.lost_policies,
                 "these policies of Calico do not carry over, and are deleted after a backup",
             ),
-        ] {
-            if *count > 0 {
-                ui.warning(&format!("{effect} ({count} in all): {}", escape(&names.join(", "))));
-            }
-        }
+        ];
+        let risks = all.into_iter().filter(|(_, policies, _)| policies.count > 0);
+        risks.map(|(check, Policies { count, names }, effect)| {
+            (check, format!("{effect} ({count} in all): {}", names.join(", ")))
+        })
+    }
+
+    /// Once nodes have switched, a refusal would only keep their pods open for longer.
+    pub fn unaccepted_policies(&self, flags: &RemovalArgs, has_begun: bool) -> Vec<Refusal> {
+        let is_settled = |check: &str| flags.ignores(check) || (has_begun && check == ISOLATION);
+        let (checks, reasons): (Vec<&str>, Vec<String>) =
+            self.policy_risks().filter(|(check, _)| !is_settled(check)).unzip();
+        let hint: String = format!("to accept that, run '{}'", flags.ignoring(&checks.join(",")));
+        reasons.into_iter().map(|reason| Refusal::new(reason, &hint)).collect()
     }
 }
+
+const ISOLATION: &str = "Isolation";
 
 /// `helm upgrade` for the release of Cilium, in the cluster of this run.
 fn helm(cilium: Option<&Cilium<'_>>, more: &[&str]) -> String {
@@ -109,9 +128,6 @@ pub fn install_hint(cilium: Option<&Cilium<'_>>) -> String {
     )
 }
 
-pub fn final_warning(cilium: &Cilium<'_>) -> String {
-    format!(
-        "while Helm has the values of the move, its next upgrade can turn policies off; store the final ones: '{}'",
-        helm(Some(cilium), &["--set", FINAL_VALUES])
-    )
+pub fn store_final_values(cilium: &Cilium<'_>) -> String {
+    helm(Some(cilium), &["--set", FINAL_VALUES])
 }

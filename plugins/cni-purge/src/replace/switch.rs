@@ -168,6 +168,7 @@ impl Mover<'_> {
             nodes,
             fresh: fresh.as_slice(),
             starts_pods: true,
+            needs_each_node: true,
             beyond: Default::default(),
         };
         let mut problems: Vec<(String, String)> = Vec::new();

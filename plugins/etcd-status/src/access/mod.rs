@@ -114,6 +114,7 @@ impl Access {
             through: None,
             login: options.login.clone(),
             for_operation: false,
+            avoids_status: false,
         };
         Ok(Self {
             collector,
@@ -132,11 +133,16 @@ impl Access {
         self
     }
 
-    /// For an operation: a slow login gets a second try, and no repair removes these images.
-    pub(crate) fn prepare_operation(&self, keep_images: &[String]) {
+    /// For `--watch`, which can run while members are removed.
+    pub(crate) fn prepare_watch(&mut self) {
+        self.collector.avoids_status = true;
+    }
+
+    /// For an operation: a slow login gets a second try, and a repair may remove images as the user has said.
+    pub(crate) fn prepare_operation(&self, pruning: &upkeep::images::Pruning) {
         if let Source::Ssh(nodes) = &self.source {
             nodes.is_patient.set(true);
-            nodes.keep_images.replace(keep_images.to_vec());
+            nodes.pruning.replace(pruning.clone());
         }
     }
 

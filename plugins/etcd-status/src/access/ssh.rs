@@ -48,8 +48,7 @@ pub struct Nodes {
     pub is_patient: Cell<bool>,
     /// The nodes whose second login has failed too.
     silent: RefCell<BTreeSet<String>>,
-    /// `--keep-image`.
-    pub keep_images: RefCell<Vec<String>>,
+    pub pruning: RefCell<upkeep::images::Pruning>,
     /// Nodes with a member, but without the label of the control plane.
     unlabelled: RefCell<BTreeMap<String, String>>,
 }
@@ -71,7 +70,7 @@ impl Nodes {
             limit: options.timeout,
             is_patient: Cell::new(false),
             silent: RefCell::default(),
-            keep_images: RefCell::default(),
+            pruning: RefCell::default(),
             unlabelled: RefCell::default(),
             seen: RefCell::default(),
             machine_ids: RefCell::default(),
@@ -90,7 +89,7 @@ impl Nodes {
 
     /// Adds the diagnosis of each kubeadm node.
     pub async fn examine(&self, facts: &mut Facts, mut view: View) {
-        view.keep_images = self.keep_images.borrow().clone();
+        view.pruning = self.pruning.borrow().clone();
         if let (None, Some(server)) = (&facts.kubernetes, self.server())
             && view.depth != Depth::Units
             && server.starts_with("https://")

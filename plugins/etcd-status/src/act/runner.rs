@@ -20,7 +20,7 @@ use super::{
     steps,
 };
 use crate::{
-    access::{Access, Examination, Look},
+    access::{Access, Examination, Link, Look},
     facts::{Databases, Spares},
     options::{Consent, Extras},
     plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, await_unread, plan},
@@ -95,7 +95,7 @@ impl<'a> Runner<'a> {
         consent: Option<&'a Consent>,
         ui: &'a Ui,
     ) -> Self {
-        access.prepare_operation(&extras.keep_images);
+        access.prepare_operation(&extras.pruning);
         Self {
             access,
             operation,
@@ -126,6 +126,7 @@ impl<'a> Runner<'a> {
             clients: self.clients.clone(),
             databases: self.databases.clone(),
             spares: self.spares.clone(),
+            sends_snapshots: matches!(self.look.source(), Some((_, Link::Client(..)))),
             ..Cluster::of(&self.look.facts, &self.look.diagnosis)
         }
     }

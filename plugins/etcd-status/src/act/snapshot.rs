@@ -9,13 +9,14 @@ use std::{
 
 use upkeep::{
     Error, Result,
+    backup::Backup,
     input::reason,
     maintenance::{Maintenance, Question},
     ui::{Live, Ui, human_bytes},
 };
 use upkeep_etcd::{
     client::{Client, Fault},
-    snapshot::{Checksum, Contents},
+    snapshot::{Checksum, Contents, check_pages},
 };
 
 use crate::{
@@ -105,6 +106,21 @@ pub async fn save(
     .await
 }
 
+/// Saves a snapshot among the backups of this plugin, below the ID of the etcd cluster.
+pub(super) async fn back_up(client: &Client, ui: &Ui) -> Result<()> {
+    let identity = client.identity().await;
+    let (cluster, ..) = identity.map_err(|fault| Error::failed("cannot save a snapshot").caused_by(fault))?;
+    let backup = Backup::new("etcd-status", &cluster.to_string(), jiff::Timestamp::now())?;
+    backup.prepare()?;
+    let path: PathBuf = backup.folder().join("etcd.db");
+    write(&client.patient(SILENCE), &path, backup.folder(), ui).await?;
+    ui.note(&format!(
+        "the snapshot contains all Secrets; it is in {}",
+        path.display()
+    ));
+    Ok(())
+}
+
 async fn write(client: &Client, path: &Path, folder: &Path, ui: &Ui) -> Result<Snapshot> {
     let mut part = Part::beside(path).map_err(|error| not_written(path, &error))?;
     let snapshot = download(client, &mut part, ui).await?;
@@ -133,7 +149,7 @@ async fn download(client: &Client, part: &mut Part, ui: &Ui) -> Result<Snapshot>
     checked(&part.file, checksum).map_err(|error| failed().caused_by(error))
 }
 
-/// Checks the checksum of a file, and reads its revision and members.
+/// Checks the checksum and each page of a file, and reads its revision and members.
 ///
 /// # Errors
 /// It cannot be read, or is not a complete snapshot.
@@ -159,11 +175,14 @@ pub fn verify(path: &Path, ui: &Ui) -> Result<Snapshot> {
 }
 
 fn checked(file: &File, checksum: Checksum) -> io::Result<Snapshot> {
-    Ok(Snapshot {
+    let snapshot = Snapshot {
         contents: Contents::read(file)?,
         size: checksum.size(),
         checksum: checksum.finish()?,
-    })
+    };
+    // A member computes the checksum from whatever its file contains.
+    check_pages(file)?;
+    Ok(snapshot)
 }
 
 fn not_written(path: &Path, error: &io::Error) -> Error {

@@ -37,6 +37,7 @@ pub fn is_repeated(step: &Step) -> bool {
         Action::Remove(_) | Action::AddLearner(_) | Action::Promote(_) | Action::Update(..) | Action::TestWrite => true,
         Action::MoveLeader { .. }
         | Action::Defragment { .. }
+        | Action::SaveSnapshot
         | Action::Compact(_)
         | Action::Disarm
         | Action::NameResource
@@ -74,6 +75,10 @@ pub async fn run(permit: Permit<'_>, step: &Step, look: &Look, cluster: &Cluster
                 .await
                 .map(drop)
         }
+        Action::SaveSnapshot => match look.source() {
+            Some((_, Link::Client(_, client))) => super::snapshot::back_up(client, ui).await,
+            _ => Err(cluster.no_access()),
+        },
         Action::Disarm => to_cluster(Request::Disarm).await,
         Action::TestWrite => {
             to_cluster(Request::Put(TEST_KEY.to_owned())).await?;

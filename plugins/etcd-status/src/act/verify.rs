@@ -67,7 +67,9 @@ impl Runner<'_> {
         self.plan
             .notes
             .extend(self.operation.unchecked(&self.look.facts, diagnosis));
-        if !self.run.has_begun() && !has_failed && rest.causes().is_empty() {
+        let is_idle: bool = !self.run.has_begun() && !has_failed && rest.causes().is_empty();
+        // The kubeconfig of the user can be the one thing that is broken.
+        if is_idle && !self.operation.is_recovery() {
             self.ui.status("nothing to do");
         }
         self.ui.data(&render::verdict(diagnosis));
@@ -83,7 +85,11 @@ impl Runner<'_> {
         } else if has_failed || !rest.causes().is_empty() {
             Err(rest)
         } else if self.operation.is_recovery() {
-            self.verify_access().await
+            self.verify_access().await?;
+            if is_idle {
+                self.ui.status("nothing to do");
+            }
+            Ok(())
         } else {
             Ok(())
         }
@@ -189,16 +195,17 @@ impl Runner<'_> {
             .keys()
             .filter(|name| !self.look.hosts.contains_key(*name))
             .collect();
-        if !unread.is_empty() {
-            let text: String = format!(
-                "SSH has not read {}, so nothing was repaired or renewed there",
-                list(unread, 7)
-            );
-            if self.extras.renew_certs {
-                return Err(Error::new(Exit::Incomplete, text).hint("run this command there too"));
+        let rest: Result<()> = match unread.is_empty() {
+            true => Ok(()),
+            false => {
+                let text: String = format!(
+                    "SSH has not read {}, so nothing was repaired or renewed there",
+                    list(unread, 7)
+                );
+                Err(Error::new(Exit::Incomplete, text)
+                    .hint("run this command there too, or add --ssh-host=NODE=ADDRESS"))
             }
-            self.ui.warning(&escape(&text));
-        }
+        };
         let admin: &str = cluster
             .layout
             .distribution()
@@ -207,7 +214,7 @@ impl Runner<'_> {
             self.ui.note(&format!(
                 "you have no kubeconfig; on these nodes, as root: 'export KUBECONFIG={admin}'"
             ));
-            return Ok(());
+            return rest;
         };
         // A load balancer needs a moment.
         let is_accepted = async || match connection.client.list_core_api_versions().await {
@@ -229,20 +236,25 @@ impl Runner<'_> {
                 .caused_by(error)
                 .hint("check that address, and the load balancer")
             })?;
-        if !is_accepted || self.extras.renew_certs {
-            let why: &str = if is_accepted {
-                "a copy of admin.conf keeps its old certificate"
-            } else {
-                "the API server rejects your kubeconfig"
-            };
-            let line: String = renewal(host, admin, connection.user.as_deref().unwrap_or_default());
-            let name: &str = admin.rsplit('/').next().unwrap_or_default();
-            self.ui
-                .warning(&format!("{why}; this gives your user the certificate of {name}:"));
-            self.ui.status(&format!("  {line}"));
-            self.plan.notes.push(format!("{why}: {line}"));
+        if is_accepted && !self.extras.renew_certs {
+            return rest;
         }
-        Ok(())
+        let why: String = match (is_accepted, connection.expired_certificate()) {
+            (true, _) => "a copy of admin.conf keeps its old certificate".to_owned(),
+            (false, Some(end)) => format!("the API server rejects your kubeconfig, whose certificate expired on {end}"),
+            (false, None) => "the API server rejects your kubeconfig".to_owned(),
+        };
+        let line: String = renewal(host, admin, connection.user.as_deref().unwrap_or_default());
+        let name: &str = admin.rsplit('/').next().unwrap_or_default();
+        self.ui
+            .warning(&format!("{why}; this gives your user the certificate of {name}:"));
+        self.ui.status(&format!("  {line}"));
+        self.plan.notes.push(format!("{why}: {line}"));
+        if is_accepted {
+            return rest;
+        }
+        let error = Error::new(Exit::Incomplete, "kubectl does not work yet: run the command above");
+        Err(rest.err().into_iter().fold(error, Error::caused_by).finally())
     }
 }
 

@@ -17,7 +17,14 @@ pub const COMMANDS: [(&str, &str, &[&str]); 10] = [
     (
         "recover",
         "[--from=MEMBER|FILE]",
-        &["--from", "--powered-off", "--etcdutl", "--renew-certs", "--keep-image"],
+        &[
+            "--from",
+            "--powered-off",
+            "--etcdutl",
+            "--renew-certs",
+            "--prune-images",
+            "--keep-image",
+        ],
     ),
     ("move-leader", "[MEMBER]", &[]),
     ("remove", "MEMBER", &[]),
@@ -65,7 +72,11 @@ pub struct OperationArgs {
     #[arg(long, conflicts_with = "from")]
     renew_certs: bool,
 
-    /// With recover: on a full disk, keep images with such a name, where * is any text; can be repeated
+    /// With recover: on a full disk, remove the images that no container uses
+    #[arg(long)]
+    prune_images: bool,
+
+    /// With --prune-images: keep images with such a name, where * is any text; can be repeated
     #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmptyStringValueParser::new())]
     keep_image: Vec<String>,
 
@@ -93,7 +104,11 @@ impl OperationArgs {
         Extras {
             renew_certs: self.renew_certs,
             etcdutl: self.etcdutl.clone(),
-            keep_images: self.keep_image.clone(),
+            pruning: upkeep::images::Pruning {
+                is_allowed: self.prune_images,
+                patterns: self.keep_image.clone(),
+                ..Default::default()
+            },
         }
     }
 
@@ -119,6 +134,7 @@ impl OperationArgs {
             ("--learner", self.learner),
             ("--etcdutl", self.etcdutl.is_some()),
             ("--renew-certs", self.renew_certs),
+            ("--prune-images", self.prune_images),
             ("--keep-image", !self.keep_image.is_empty()),
             ("--peer-urls", self.peer_urls.is_some()),
         ];

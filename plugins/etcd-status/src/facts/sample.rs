@@ -72,6 +72,8 @@ pub struct Sample {
     pub certificate: Option<Shown>,
     /// Why etcd authentication denies `Status` or reads. `status` is then built from other answers.
     pub auth_error: Option<String>,
+    /// Whether `status` comes from other answers, so that the member is sent no status request.
+    pub is_status_derived: bool,
     /// Time until `Status` or metrics arrived.
     pub took: Duration,
 }
@@ -98,6 +100,7 @@ impl Sample {
             vars: None,
             certificate: None,
             auth_error: None,
+            is_status_derived: false,
             took: Duration::ZERO,
         }
     }

@@ -4,6 +4,9 @@ use upkeep_etcd::client::{Client, Fault, Read, Status};
 
 use crate::facts::{Response, Sample};
 
+/// The IDs of the cluster and of the member, and the revision.
+pub type Identity = (upkeep_etcd::Id, upkeep_etcd::Id, i64);
+
 /// Builds the status from other answers if authentication denies it.
 pub async fn stand_in(client: &Client, sample: &mut Sample) {
     let by_status = sample.fault().filter(|fault| fault.is_auth());
@@ -17,6 +20,13 @@ pub async fn stand_in(client: &Client, sample: &mut Sample) {
         sample.status = Some(Ok(status(sample, cluster, id, revision)));
     }
     sample.read = sample.read.take().map(confirmed);
+}
+
+/// Builds the status from other answers, after the request `identity`. `None`: they do not show the state of raft.
+pub fn without_request(sample: &Sample, (cluster, id, revision): Identity) -> Option<Status> {
+    value(&sample.vars)?.raft.as_ref().zip(value(&sample.metrics))?;
+    let revision: i64 = value(&sample.read).map_or(revision, |read| read.revision);
+    Some(status(sample, cluster, id, revision))
 }
 
 fn fault<T>(response: &Response<T>) -> Option<&Fault> {

@@ -59,10 +59,19 @@ pub struct Collector {
     pub login: Option<Login>,
     /// An operation always needs the member list, but no checksums, for which members read their whole database.
     pub for_operation: bool,
+    /// `--watch`. A status request crashes a member that is being removed (<https://github.com/etcd-io/etcd/issues/21966>),
+    /// and a loop would hit that moment sooner or later.
+    pub avoids_status: bool,
 }
 
 /// The clients of the members that returned their status.
 pub type Clients = BTreeMap<Id, Client>;
+
+/// The first answer of a member.
+enum Introduction {
+    Status(upkeep_etcd::client::Status),
+    Identity(auth::Identity),
+}
 
 /// An endpoint to query.
 pub struct Target {
@@ -184,7 +193,12 @@ impl Collector {
         let grpc = async {
             let connected = client.connect().await;
             let status = match connected {
-                Ok(()) => client.status().await,
+                Ok(()) if self.avoids_status => match client.identity().await {
+                    // A learner answers only the status request.
+                    Err(Fault::Answer { .. }) => client.status().await.map(Introduction::Status),
+                    identity => identity.map(Introduction::Identity),
+                },
+                Ok(()) => client.status().await.map(Introduction::Status),
                 Err(fault) => Err(fault),
             };
             let took = clock.elapsed();
@@ -217,7 +231,6 @@ impl Collector {
             return (client, sample);
         }
         sample.metrics_at = Some(metrics_at);
-        sample.status = Some(status);
         sample.took = took;
         (sample.metrics, sample.vars) = (metrics, vars);
         if let Some((local_list, quorum_list, read, alarms)) = others {
@@ -226,6 +239,17 @@ impl Collector {
             sample.read = Some(read);
             sample.alarms = Some(alarms);
         }
+        sample.status = Some(match status {
+            Ok(Introduction::Status(status)) => Ok(status),
+            Ok(Introduction::Identity(identity)) => match auth::without_request(&sample, identity) {
+                Some(status) => {
+                    sample.is_status_derived = true;
+                    Ok(status)
+                }
+                None => client.status().await,
+            },
+            Err(fault) => Err(fault),
+        });
         if matches!(
             sample.status,
             Some(Ok(_) | Err(Fault::Certificate(_) | Fault::ClientCertificate(_)))

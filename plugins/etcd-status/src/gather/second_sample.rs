@@ -86,7 +86,7 @@ pub async fn take(clients: &mut [(Client, Sample)]) {
         };
         let (metrics, status, list) = futures::join!(
             metrics_later(sample.metrics().is_some()),
-            status(sample.status().is_some() && sample.auth_error.is_none()),
+            status(sample.status().is_some() && sample.auth_error.is_none() && !sample.is_status_derived),
             list(sample.local_list().is_some()),
         );
         // The first read may have been slow or may have met an election.

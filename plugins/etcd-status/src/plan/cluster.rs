@@ -36,6 +36,8 @@ pub struct Cluster {
     pub is_lost: bool,
     pub is_stacked: bool,
     pub lacks_etcd: bool,
+    /// Whether a voter can send a snapshot, which needs a client certificate.
+    pub sends_snapshots: bool,
     /// Of the API server. Only read for the removal of a member.
     pub clients: Clients,
     /// Only read for a recovery without a quorum.
@@ -137,6 +139,7 @@ impl Cluster {
             has_list: facts.samples.iter().any(|sample| sample.local_list().is_some()),
             is_stacked: facts.is_stacked(),
             lacks_etcd: facts.lacks_etcd(),
+            sends_snapshots: false,
             clients: Clients::default(),
             databases: Databases::new(),
             spares: Spares::new(),

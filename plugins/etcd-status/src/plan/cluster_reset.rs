@@ -66,6 +66,7 @@ fn reset(bundle: &Bundle, has_snapshot: bool) -> String {
 }
 
 /// Without its data, the server that has created the cluster would create another one. So each gets a server to join.
+/// A flag overrides each file, and the installer writes `--server` into the unit, often with its value in the next line.
 fn join(bundle: &Bundle, address: &str) -> String {
     let host: String = if address.contains(':') {
         format!("[{address}]")
@@ -73,8 +74,46 @@ fn join(bundle: &Bundle, address: &str) -> String {
         quoted(address)
     };
     let (data, settings, unit, port) = (bundle.data, bundle.settings, bundle.server_unit, bundle.join_port);
+    let url: String = format!("https://{host}:{port}");
     format!(
         "s={data}/server d={settings}.d; mv -T $s/db $s/db.$(date +%s); mkdir -p $d && \
-         printf \"server: https://{host}:{port}\\ntoken-file: $s/token\\n\" >$d/rejoin.yaml && systemctl start {unit}"
+         printf \"server: {url}\\ntoken-file: $s/token\\n\" >$d/rejoin.yaml && {} && \
+         systemctl daemon-reload && systemctl start {unit}",
+        replace_flag(unit, &url)
     )
+}
+
+fn replace_flag(unit: &str, url: &str) -> String {
+    format!(
+        "grep -l -e --server $(systemctl show --value -p FragmentPath -p DropInPaths {unit}) </dev/null | \
+         xargs -r sed -i -zE \"s#(--server[^a-z-]+)https://[][A-Za-z0-9.:-]+#\\1{url}#\""
+    )
+}
+
+#[cfg(all(test, target_os = "linux"))]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_flag_in_the_unit_names_the_new_server() {
+        let folder = tempfile::tempdir().unwrap();
+        let unit = folder.path().join("k3s.service");
+        for flags in [
+            "'--server' \\\n\t'https://OLD:6443' \\\n\t'--etcd-s3-endpoint=https://s3.example'",
+            "'--server=https://OLD:6443'",
+            "--server https://OLD:6443 --disable=traefik",
+            "--cluster-init",
+        ] {
+            std::fs::write(&unit, flags.replace("OLD", "lost.example")).unwrap();
+            let edit: String = replace_flag("k3s", "https://10.0.0.2:6443");
+            let script: String = format!("systemctl() {{ echo {}; }}; {edit}", unit.display());
+            let status = std::process::Command::new("sh").args(["-c", &script]).status();
+            assert!(status.unwrap().success());
+            assert_eq!(
+                std::fs::read_to_string(&unit).unwrap(),
+                flags.replace("OLD", "10.0.0.2")
+            );
+        }
+    }
 }

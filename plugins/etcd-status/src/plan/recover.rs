@@ -11,12 +11,18 @@ use super::{
     control_plane::PROMPTLY,
     refusal,
 };
+use crate::facts::Manifest;
 use crate::{decide::own_command, facts::RESTORE};
 
 /// A kubelet reads its manifests every 20 s. So a member can be about to start, because of an earlier run.
 pub const STARTING: Duration = Duration::from_secs(45);
 /// The longest pause of a kubelet before a start. It applies unless the log shows that etcd has crashed.
 const BACK_OFF: Duration = Duration::from_secs(300);
+
+/// kubeadm adds a member before it writes its manifest, which the kubelet reads every 20 seconds.
+const JOINING: Duration = Duration::from_secs(60);
+/// In seconds: a manifest of this age can belong to a join that still pulls the image of etcd.
+const NEW_MANIFEST: i64 = 600;
 
 impl Planner<'_> {
     /// `renews` is `--renew-certs`.
@@ -209,13 +215,36 @@ impl Planner<'_> {
             .map(Peer::id)
             .collect::<Vec<Id>>()
         {
-            let urls = self.peer(id)?.member.peer_urls.join(", ");
-            self.plan.warnings.push(format!(
-                "member {id} ({urls}) never started; if its node is joining now, wait instead"
-            ));
+            let urls: Vec<String> = self.peer(id)?.member.peer_urls.clone();
+            if let Some(node) = self.joining_node(&urls) {
+                self.plan.left.push(format!(
+                    "member {id} has not started, and is kept because node {node} is joining"
+                ));
+                continue;
+            }
+            if self.history.elapsed < JOINING {
+                self.wait(&id.to_string(), "has started, for a minute: its node may be joining");
+            }
+            self.plan
+                .warnings
+                .push(format!("member {id} ({}) never started", urls.join(", ")));
             self.remove(id)?;
         }
         Ok(())
+    }
+
+    /// The node at one of these peer URLs, if it has just received a manifest of etcd.
+    fn joining_node(&self, peer_urls: &[String]) -> Option<String> {
+        let is_new = |manifest: &Manifest| self.cluster.now.as_second() - manifest.modified < NEW_MANIFEST;
+        let has_url = |manifest: &Manifest| {
+            let mut flags = manifest.command.iter();
+            flags.any(|flag| {
+                flag.strip_prefix("--initial-advertise-peer-urls=")
+                    .is_some_and(|url| peer_urls.iter().any(|own| own == url))
+            })
+        };
+        let is_joining = |node: &&Node| node.local.manifest().is_some_and(|one| is_new(one) && has_url(one));
+        self.cluster.nodes.iter().find(is_joining).map(|node| node.name.clone())
     }
 
     fn name_failed(&mut self) {

@@ -144,6 +144,21 @@ impl Planner<'_> {
         }
     }
 
+    /// One snapshot is enough for all members.
+    fn save_snapshot(&mut self, risk: &str) -> Result<()> {
+        let mut steps = self.history.steps.iter().chain(&self.plan.steps);
+        if steps.any(|step| step.action == Action::SaveSnapshot) {
+            return Ok(());
+        }
+        if !self.cluster.sends_snapshots {
+            return Err(Error::refused(format!("{risk}, and no snapshot can be saved first"))
+                .hint("add --sudo, or --cacert, --cert and --key"));
+        }
+        self.plan.warnings.push(format!("{risk}, so a snapshot is saved first"));
+        self.push("", Action::SaveSnapshot);
+        Ok(())
+    }
+
     fn defragment(&mut self, peer: &Peer) -> Result<()> {
         let node = self
             .cluster
@@ -160,10 +175,10 @@ impl Planner<'_> {
             .hint("free space on that disk"));
         }
         if let Some(fixed) = peer.fix_of("14733") {
-            self.plan.warnings.push(format!(
-                "before {fixed}, a crash during the defragmentation can damage the data of {}: save a snapshot first",
+            self.save_snapshot(&format!(
+                "before {fixed}, a crash during the defragmentation can damage the data of {}",
                 peer.name
-            ));
+            ))?;
         }
         self.push(
             &peer.name,

@@ -43,6 +43,8 @@ pub enum Action {
         /// Whether the other voters have no quorum meanwhile.
         blocks: bool,
     },
+    /// Saves a snapshot among the backups on this machine.
+    SaveSnapshot,
     Compact(i64),
     Disarm,
     TestWrite,
@@ -155,6 +157,7 @@ impl Step {
             Action::Promote(_) => "promote",
             Action::Update(..) => "update",
             Action::Defragment { .. } => "defrag",
+            Action::SaveSnapshot => "save-snapshot",
             Action::Compact(_) => "compact",
             Action::Disarm => "disarm",
             Action::TestWrite => "test-write",

@@ -39,6 +39,7 @@ fn words(step: &Step) -> (String, String) {
             &format!("compact: delete the history before revision {revision}"),
             "history compacted",
         ),
+        Action::SaveSnapshot => cluster("save a snapshot on this machine", "snapshot saved"),
         Action::Disarm => cluster("disarm the alarm NOSPACE", "alarm/NOSPACE disarmed"),
         Action::TestWrite => cluster("write and delete a test key", "test key written and deleted"),
         Action::NameResource => cluster("find the resource that fills the database", ""),

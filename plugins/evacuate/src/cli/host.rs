@@ -6,6 +6,7 @@ use clap::builder::NonEmptyStringValueParser as NonEmpty;
 use upkeep::{
     Error, Result,
     args::{parse_duration, switch},
+    images::Pruning,
     pods::ViaArgs,
     ssh::SshArgs,
 };
@@ -39,7 +40,7 @@ pub struct HostArgs {
     #[arg(long)]
     rejoin: bool,
 
-    /// Remove unused container images; no pod is evicted
+    /// Remove unused container images; no pod is evicted. With --repair: only from a full disk
     #[arg(long)]
     prune_images: bool,
 
@@ -59,11 +60,11 @@ pub struct HostArgs {
     #[arg(long)]
     control_plane: bool,
 
-    /// With --prune-images or --repair: keep images with such a name, where * is any text; can be repeated
+    /// With --prune-images: keep images with such a name, where * is any text; can be repeated
     #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = NonEmpty::new())]
     keep_image: Vec<String>,
 
-    /// Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint, Discovery, Diagnosis, Kured, or a check of kubeadm join
+    /// Ignore these failed checks: Swap, Services, Traffic, Mounts, Kubelets, Endpoint, Quorum, ReturnedPods, Discovery, Diagnosis, Kured, or a check of kubeadm join
     #[arg(long, value_name = "CHECK", value_delimiter = ',')]
     ignore_preflight_errors: Vec<String>,
 
@@ -94,7 +95,7 @@ impl Cli {
             (host.shutdown, Shutdown),
             (host.reset, Reset),
             (host.rejoin, Rejoin),
-            (host.prune_images, PruneImages),
+            (host.prune_images && !host.repair, PruneImages),
             (host.repair, Repair),
         ];
         let mut chosen = flags
@@ -126,12 +127,15 @@ impl Cli {
                 .clone()
                 .unwrap_or_else(|| format!("kubectl evacuate --{name}")),
             is_powered_off: self.powered_off == Some(true),
-            requires_room: self.switches.require_room,
             if_needed: host.if_needed,
             before_reboot: host.before_reboot.clone(),
             gate: host.gate.clone(),
             control_plane: host.control_plane,
-            keep_images: host.keep_image.clone(),
+            pruning: Pruning {
+                is_allowed: host.prune_images,
+                patterns: host.keep_image.clone(),
+                ..Pruning::default()
+            },
             ignored: host.ignore_preflight_errors.clone(),
             limit: host.step_timeout.unwrap_or(Duration::from_secs(900)),
             ssh: self.ssh.clone(),
@@ -153,7 +157,7 @@ impl Cli {
             (
                 "--ignore-preflight-errors",
                 !host.ignore_preflight_errors.is_empty(),
-                &[Reboot, Shutdown, Reset, Rejoin],
+                &[Reboot, Shutdown, Reset, Rejoin, Repair],
             ),
             ("--step-timeout", host.step_timeout.is_some(), &all),
             (

@@ -4,7 +4,7 @@ mod host;
 mod switches;
 mod values;
 
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
 use clap::Parser;
 use clap_complete::engine::{ArgValueCandidates, ArgValueCompleter};
@@ -26,7 +26,7 @@ use crate::{
     facts::is_node_name,
     rules::{
         filters::Allowed,
-        options::{OnBlocked, Options, PoweredOff, SurgeMode, WaitJobs},
+        options::{OnBlocked, OnOutage, Options, PoweredOff, SurgeMode, WaitJobs},
     },
 };
 
@@ -53,7 +53,7 @@ Examples:
   kubectl evacuate node1 --reason='disk swap' --exclude-lb
   kubectl evacuate node1 --uncordon
 
-  # Where a budget can never allow an eviction, scale the Deployment up temporarily
+  # Scale Deployments up temporarily, so that even a single replica moves without a gap
   kubectl evacuate node1 --surge
 
   # Remove the pods and detach the volumes of a node whose machine is definitely powered off
@@ -170,7 +170,7 @@ pub struct Cli {
     )]
     pub wait_jobs: Option<WaitJobs>,
 
-    /// If a budget can never allow an eviction, scale the Deployment up temporarily to replace its pods
+    /// Scale a Deployment up temporarily if it would be down, or if its budget can never allow an eviction
     ///
     /// evacuate scales the Deployment up (and raises the limits of its autoscaler) and waits until as many new pods are
     /// Ready on other nodes. Then it scales the Deployment back down, which deletes the pods on this node. "force" does
@@ -242,6 +242,8 @@ pub struct Cli {
     pub order: Order,
 
     /// When a node is empty, wait up to this long until the replacement pods are Ready
+    ///
+    /// This also limits how long the last Ready pod of a workload waits for a replacement, which is otherwise 5m
     #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
     pub wait_replacements: Option<Duration>,
 
@@ -297,6 +299,13 @@ impl Cli {
             grace: Some(self.grace_period).filter(|g| *g >= 0),
             timeout: Some(self.timeout).filter(|t| !t.is_zero()),
             on_blocked: self.on_blocked.unwrap_or(OnBlocked::Patient),
+            on_outage: match (switches.allow_outage, switches.require_room) {
+                (true, _) => OnOutage::Allow,
+                (_, true) => OnOutage::RequireRoom,
+                _ => OnOutage::Ask,
+            },
+            accepted_outages: BTreeSet::new(),
+            ignores_returned: false,
             surge: self.surge,
             powered_off: self.powered_off(),
             confirmed_off: self.confirm_off.clone(),

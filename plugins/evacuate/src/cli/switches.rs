@@ -10,7 +10,7 @@ pub struct Switches {
     /// Also evict pods that nothing re-creates; they, or their Job, are saved first
     ///
     /// These are pods without a controller, pods of a DaemonSet that no longer exists, and pods whose Job fails without
-    /// them. Also the last replicas of a workload whose new pods the API server denies; these are not saved
+    /// them
     #[arg(long)]
     pub force: bool,
 
@@ -18,9 +18,13 @@ pub struct Switches {
     #[arg(long, alias = "delete-local-data")]
     pub delete_emptydir_data: bool,
 
-    /// Refuse before the cordon if the last Ready replica of a workload fits on no other node
+    /// Accept that workloads are down, and do not keep their last Ready pods until replacements are Ready
     ///
-    /// Without this flag that is a warning, because an autoscaler may add a node
+    /// Without this flag, evacuate asks before an outage that it foresees, and refuses if there is no terminal
+    #[arg(long, conflicts_with = "require_room")]
+    pub allow_outage: bool,
+
+    /// Refuse an outage without asking, and also refuse if the room on other nodes cannot be read
     #[arg(long)]
     pub require_room: bool,
 
@@ -53,14 +57,14 @@ pub struct Switches {
     /// Restore nodes instead: undo everything that an evacuation did to them
     #[arg(long, conflicts_with_all = ["reason", "exclude_lb", "on_blocked", "order", "wait_replacements", "uncordon_on_abort",
         "powered_off", "delete", "surge", "force", "delete_emptydir_data", "disable_eviction", "grace_period", "pod_selector",
-        "skip_wait_for_delete_timeout", "wait_jobs", "require_room"])]
+        "skip_wait_for_delete_timeout", "wait_jobs", "require_room", "allow_outage"])]
     pub uncordon: bool,
 
     /// With --uncordon: restore every node that an evacuation has changed
     #[arg(long)]
     pub all: bool,
 
-    /// Answer yes to every question, except whether a machine is powered off
+    /// Answer yes to every question, except about an outage or whether a machine is powered off
     #[arg(long, short = 'y')]
     pub yes: bool,
 }

@@ -41,10 +41,10 @@ impl Tasks {
             }
             Command::UnwatchSurge { deployment } => drop(self.watches.remove(&deployment.uid)),
             Command::WatchBudgets => self.watch("", watch::budgets(run.driver.connection.clone(), to)),
-            Command::WatchElsewhere { namespaces } => {
-                for namespace in namespaces {
-                    self.watch("", watch::elsewhere(client.clone(), namespace, to.clone()));
-                }
+            Command::WatchElsewhere { namespace } => {
+                let object: String = format!("namespace/{namespace}");
+                self.watches.remove(&object);
+                self.watch(&object, watch::elsewhere(client, namespace, to));
             }
             request => {
                 self.requests.spawn_local(async move { run.send(request).await });

@@ -52,8 +52,8 @@ impl RunBackup {
     ///
     /// # Errors
     /// The folder cannot be created.
-    pub async fn prepare(&self) -> upkeep::Result<()> {
-        self.backup().await?.prepare()
+    pub async fn prepare(&self, objects: usize) -> upkeep::Result<()> {
+        self.backup().await?.prepare_for(objects)
     }
 
     pub async fn backup(&self) -> upkeep::Result<&Backup> {

@@ -193,6 +193,7 @@ impl State {
         if let Some(entry) = self.pods.get_mut(key) {
             let since = entry.blocked.as_ref().map_or(self.now, |b| b.since);
             entry.blocked = Some(Blocked { since, budget, text });
+            entry.kept_since = None;
         }
     }
 

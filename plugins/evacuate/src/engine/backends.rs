@@ -11,15 +11,10 @@ use super::{
     pods::{Admission, Key, Progress, key},
     states::NodeState,
 };
-use crate::{
-    facts::{Owner, Pod, Uid},
-    rules::options::millis,
-};
+use crate::facts::{Owner, Pod, Uid};
 
-/// How long a replacement may take to become Ready without `--wait-replacements`, in milliseconds.
-const PATIENCE: Millis = 300_000;
 /// How long a controller may take to create a replacement, in milliseconds. A quota can prevent it for good.
-const CREATION: Millis = 10_000;
+pub(super) const CREATION: Millis = 10_000;
 
 #[derive(Debug, Clone, Default)]
 pub struct Order {
@@ -152,10 +147,10 @@ impl State {
     }
 
     fn await_replacement(&mut self) {
+        let patience: Millis = self.patience();
         let Some(first) = self.order.first.first_mut() else {
             return;
         };
-        let patience: Millis = self.settings.options.wait_replacements.map_or(PATIENCE, millis);
         let is_news: bool = first.left.is_none();
         let until: Millis = first.left.get_or_insert(self.now).saturating_add(patience);
         let first: First = first.clone();

@@ -192,8 +192,8 @@ pub enum Command {
     WatchBudgets,
     /// Report the VolumeAttachments of a node.
     WatchAttachments { node: String },
-    /// Report pods of these namespaces.
-    WatchElsewhere { namespaces: Vec<String> },
+    /// Report the pods of a namespace on all nodes.
+    WatchElsewhere { namespace: String },
     /// Progress that the user may want to see.
     Tell(Note),
     /// The run is over; no command follows.

@@ -13,7 +13,7 @@
 //! reports progress in the cluster. [`ending`]: undoes what is unfinished.
 //!
 //! [`reply`] classifies all responses. [`reconcile`] runs surges and fences. [`backends`] orders the pods
-//! that others need.
+//! that others need. [`replicas`] keeps the last Ready pod of a workload.
 
 mod after_drain;
 mod answer;
@@ -35,6 +35,7 @@ mod plan;
 mod pods;
 mod publish;
 pub mod reconcile;
+pub mod replicas;
 pub mod reply;
 #[cfg(test)]
 mod scripted;
@@ -120,6 +121,7 @@ pub struct State {
     /// The server is too old for a surge.
     lacks_surge: bool,
     order: backends::Order,
+    guards: replicas::Guards,
     elsewhere: BTreeMap<Uid, Pod>,
     before: BTreeSet<Uid>,
     calls: BTreeMap<RequestId, PendingRequest>,
@@ -157,15 +159,11 @@ impl State {
             ..Node::default()
         });
         let deadline = settings.options.timeout.map(|limit| now.saturating_add(millis(limit)));
-        let mut out = Vec::new();
         let mut namespaces = plan.namespaces;
         if settings.options.wait_replacements.is_none() && !plan.order.last_admits {
             namespaces.retain(|name| plan.order.first.iter().any(|first| first.namespace() == name));
         }
-        if !namespaces.is_empty() {
-            out.push(Command::WatchElsewhere { namespaces });
-        }
-        Self {
+        let mut state = Self {
             now,
             started: now,
             nodes: nodes.collect(),
@@ -175,15 +173,17 @@ impl State {
             surges: plan.surges.into_iter().map(Surge::new).collect(),
             lacks_surge: plan.lacks_surge,
             order: plan.order,
+            guards: plan.guards,
             before: plan.before,
             warned: plan.warned,
             without_room: plan.without_room,
             jitter: Jitter::new(settings.seed),
             settings,
             deadline,
-            out,
             ..Self::default()
-        }
+        };
+        namespaces.iter().for_each(|namespace| state.watch_namespace(namespace));
+        state
     }
 
     /// The first commands. Every node is cordoned before any pod is evicted, so that no replacement lands on a node

@@ -119,7 +119,7 @@ impl State {
                     self.publish(index, Stage::Begun);
                 }
                 NodeState::Draining if self.moving_backend().is_some_and(|(_, node)| node == index) => {}
-                NodeState::Draining if !self.pods.pending(&name) => {
+                NodeState::Draining if !self.pods.pending(&name) && !self.may_come_back(&name) => {
                     self.nodes[index].phase = NodeState::Confirming;
                     self.nodes[index].wants_list = true;
                 }
@@ -173,6 +173,10 @@ impl State {
         if held > 0 {
             let pods = if held == 1 { "pod remains" } else { "pods remain" };
             self.give_up(index, format!("{held} {pods} on it"), Outcome::Incomplete);
+            return;
+        }
+        if let Some(why) = self.why_returned(index) {
+            self.give_up(index, why, Outcome::Incomplete);
             return;
         }
         self.nodes[index].attached = self.volumes_of(index);

@@ -3,7 +3,10 @@
 use upkeep::report::ObjRef;
 
 use super::{Step, event::Millis};
-use crate::{facts::Owner, rules::options::Verb};
+use crate::{
+    facts::{Owner, WorkloadName},
+    rules::options::Verb,
+};
 
 /// Progress on a node, as reported in the cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -131,6 +134,9 @@ pub struct Departed {
     pub pod: ObjRef,
     pub node: String,
     pub owner: Option<Owner>,
+    pub workload: Option<WorkloadName>,
+    /// The scheduler may place its replacement on the cordoned node.
+    pub tolerates_cordon: bool,
     /// None of its containers was running: it needs no replacement.
     pub finished: bool,
     /// How it was evicted; `None` if it left by itself.

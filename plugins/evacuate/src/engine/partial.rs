@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use upkeep::ui::plural;
 
-use super::{State, pods::Progress, view::PodRow};
+use super::{State, backends::CREATION, event::Departed, pods::Progress, view::PodRow};
 use crate::{facts::Pod, rules::filters::judge};
 
 /// Why `--pod-selector` keeps a pod.
@@ -26,6 +26,47 @@ impl State {
         if let Some(index) = self.index(node) {
             self.nodes[index].target.left_out = left_out;
         }
+    }
+
+    /// Whether the scheduler has yet to place the replacement of a pod that tolerates the cordon. Until then, a list
+    /// would not prove that the node is empty.
+    pub(super) fn may_come_back(&mut self, node: &str) -> bool {
+        let is_replaced = |pod: &&Departed| pod.workload.is_some() && pod.verb.is_some() && !pod.finished;
+        let departed = self.pods.departed.iter().filter(|pod| pod.node == node);
+        let tolerant: Vec<&Departed> = departed
+            .filter(|pod| pod.tolerates_cordon)
+            .filter(is_replaced)
+            .collect();
+        let is_unplaced = |old: &&&Departed| {
+            let evicted: usize = tolerant.iter().filter(|other| other.owner == old.owner).count();
+            let new = self
+                .elsewhere
+                .values()
+                .filter(|pod| pod.owner == old.owner && !self.before.contains(&pod.uid));
+            self.now < old.at.saturating_add(CREATION) && new.filter(|pod| !pod.node.is_empty()).count() < evicted
+        };
+        let Some(old) = tolerant.iter().find(is_unplaced) else {
+            return false;
+        };
+        let (namespace, until) = (
+            old.pod.namespace.clone().unwrap_or_default(),
+            old.at.saturating_add(CREATION),
+        );
+        self.watch_namespace(&namespace);
+        self.wake_at(until);
+        true
+    }
+
+    /// Why the node does not count as empty. `None`: no pod has come back, or the user accepts that.
+    pub(super) fn why_returned(&self, index: usize) -> Option<String> {
+        let pods = self.pods.of(&self.nodes[index].target.name);
+        let count: usize = pods.filter(|(_, entry)| entry.progress == Progress::Returned).count();
+        let step: &str = match self.settings.has_step {
+            true => "to continue anyway, add --ignore-preflight-errors=ReturnedPods",
+            false => "change the workload, or leave its pods out with --pod-selector",
+        };
+        (count > 0 && !self.settings.options.ignores_returned)
+            .then(|| format!("{} came back to it; {step}", plural(count, "pod")))
     }
 
     /// The pods that stay on this node, each with its reason.

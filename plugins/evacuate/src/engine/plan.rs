@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::report::ObjRef;
 
-use super::{backends, fence, surge};
+use super::{backends, fence, replicas, surge};
 use crate::facts::{Budget, Uid, Workloads};
 
 #[derive(Debug, Clone, Default)]
@@ -50,6 +50,7 @@ pub struct Plan {
     /// The server is too old for a surge.
     pub lacks_surge: bool,
     pub order: backends::Order,
+    pub guards: replicas::Guards,
     /// Namespaces of the pods to be evicted.
     pub namespaces: Vec<String>,
 }

@@ -137,6 +137,10 @@ pub struct Entry {
     pub confirmed: bool,
     /// The user was told that finalizers hold it.
     pub held_told: bool,
+    /// Since when it stays because it is the last Ready pod of its workload.
+    pub kept_since: Option<Millis>,
+    /// The user was told about that wait.
+    pub kept_told: bool,
 }
 
 /// What is known about an owner whose pods this run evicted from a node.
@@ -228,6 +232,8 @@ impl Pods {
                 pod: entry.pod.reference(),
                 node: key.node.clone(),
                 owner: entry.pod.owner.clone(),
+                workload: entry.pod.workload(),
+                tolerates_cordon: entry.pod.tolerates_cordon(),
                 finished: entry.finished,
                 verb: entry.verb.filter(|_| entry.accepted),
                 at,

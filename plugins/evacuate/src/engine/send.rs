@@ -1,7 +1,7 @@
 //! Which pod is evicted next.
 //!
-//! A pod is evicted when its node's turn has come, no pod of a lower priority is left, a request slot is free, and its
-//! budget allows it.
+//! A pod is evicted when its node's turn has come, no pod of a lower priority is left, a request slot is free, its
+//! budget allows it, and its workload keeps another Ready pod.
 
 use upkeep::report::ObjRef;
 
@@ -76,7 +76,7 @@ impl State {
                 continue;
             }
             if entry.progress.sendable(self.now) {
-                due.push((entry.pod.ready, key.clone()));
+                due.push(((entry.pod.ready, self.guards.leaves_last(&entry.pod)), key.clone()));
             } else if let Progress::Waiting { until } = entry.progress {
                 later = Some(later.map_or(until, |l| l.min(until)));
             }
@@ -85,7 +85,7 @@ impl State {
             self.wake_at(at);
         }
         // Pods that are not Ready come first: they cost no disruption, but only while the budget is healthy.
-        due.sort_by_key(|(ready, _)| *ready);
+        due.sort_by_key(|(rank, _)| *rank);
         due.into_iter().map(|(_, key)| key).collect()
     }
 
@@ -135,7 +135,7 @@ impl State {
             }
         } else if let Some(grace) = self.deletion_due(key, Some(budget)) {
             self.bypass(key, Some(budget), grace);
-        } else if self.probe_due(budget) {
+        } else if self.last_ready_of(key).is_none() && self.probe_due(budget) {
             self.send(key, Verb::Evict, Some(budget.to_owned()), None);
         } else {
             self.withhold(key, budget);
@@ -176,6 +176,9 @@ impl State {
     }
 
     pub(super) fn send(&mut self, key: &Key, verb: Verb, budget: Option<Uid>, grace: Option<i64>) {
+        if self.keeps_last_ready(key) {
+            return;
+        }
         let call = self.call(PendingRequest::Move {
             key: key.clone(),
             verb,

@@ -2,14 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::ui::plural;
+use upkeep::ui::{list, plural};
 
 use super::{
     State,
-    event::{Change, Note, Outcome},
+    event::{Change, Millis, Note, Outcome},
+    human,
     states::NodeState,
 };
-use crate::{facts::Pod, rules::options::millis};
+use crate::facts::Pod;
+
+/// So many workloads are named.
+const NAMED: usize = 3;
 
 impl State {
     /// Volumes of pods that left the node, without those that a remaining pod uses. All volumes if its machine is
@@ -53,18 +57,38 @@ impl State {
             self.give_up(index, why.into(), Outcome::Incomplete);
             return;
         }
-        match self.settings.options.wait_replacements.map(millis) {
-            Some(patience) => {
-                let node = &mut self.nodes[index];
-                (node.phase, node.due) = (NodeState::Replacing, Some(self.now.saturating_add(patience)));
-                self.replacing(index);
-            }
-            None => self.emptied(index),
+        let node_due: Millis = self.now.saturating_add(self.patience());
+        let node = &mut self.nodes[index];
+        (node.phase, node.due) = (NodeState::Replacing, Some(node_due));
+        self.replacing(index);
+        if self.nodes[index].phase == NodeState::Replacing && self.settings.options.wait_replacements.is_none() {
+            let names: String = list(self.down_workloads(index).iter().map(ToString::to_string), NAMED);
+            let text = format!(
+                "waiting for a Ready pod of {names}, for up to {}",
+                human(self.patience())
+            );
+            let node: String = self.nodes[index].target.name.clone();
+            self.tell(Note::Waiting { node, text });
         }
     }
 
+    /// What the empty node still waits for. A reboot, a reset or a deletion would make an outage harder to end, so
+    /// before these, each workload has to be back.
+    fn awaited(&mut self, index: usize) -> Vec<String> {
+        let options = &self.settings.options;
+        if options.wait_replacements.is_some() {
+            return self.missing_replacements();
+        }
+        if !self.settings.has_step && !options.delete {
+            return Vec::new();
+        }
+        let down = self.down_workloads(index).into_iter();
+        down.map(|name| format!("a Ready pod of {name}{}", self.obstacle_of(&name)))
+            .collect()
+    }
+
     pub(super) fn replacing(&mut self, index: usize) {
-        let missing = self.missing_replacements();
+        let missing = self.awaited(index);
         if missing.is_empty() {
             self.emptied(index);
         } else if self.nodes[index].due.is_some_and(|until| until <= self.now) {
@@ -85,17 +109,18 @@ impl State {
 
     /// The run ends while nodes wait for replacements: these nodes are empty all the same.
     pub(super) fn settle_late(&mut self) {
-        let missing = self.missing_replacements().join(", ");
         for index in 0..self.nodes.len() {
-            let node = &mut self.nodes[index];
-            if node.phase == NodeState::Replacing {
-                (node.phase, node.why) = (NodeState::ReplacementsNotReady, Some(missing.clone()));
+            if self.nodes[index].phase == NodeState::Replacing {
+                let missing: String = self.awaited(index).join(", ");
+                let node = &mut self.nodes[index];
+                (node.phase, node.why) = (NodeState::ReplacementsNotReady, Some(missing));
                 self.publish_drained(index);
             }
         }
     }
 
     pub(super) fn elsewhere_changed(&mut self, namespace: &str, change: Change<Pod>) {
+        self.guards.see(namespace, &change, self.now);
         match change {
             Change::Listed(pods) => {
                 self.elsewhere.retain(|_, pod| pod.namespace != namespace);

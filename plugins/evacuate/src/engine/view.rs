@@ -191,7 +191,12 @@ impl State {
 
     pub(super) fn row(&self, key: &Key, entry: &Entry) -> PodRow {
         let told = entry.told.as_deref();
+        let kept_for = entry.kept_since.and_then(|_| entry.pod.workload());
         let (state, reason) = match (&entry.progress, &entry.blocked) {
+            (Progress::Planned | Progress::Waiting { .. }, _) if kept_for.is_some() => {
+                let reason = kept_for.map(|name| self.replacement_awaited(&name));
+                (PodState::NotStarted, reason.unwrap_or_default())
+            }
             (Progress::Planned | Progress::Waiting { .. }, Some(blocked)) => (
                 PodState::Blocked,
                 entry.denial.as_ref().unwrap_or(&blocked.text).clone(),
@@ -220,7 +225,9 @@ impl State {
             (Progress::Left, _) => (PodState::Skipped, String::new()),
         };
         let since = match entry.progress {
-            Progress::Planned | Progress::Waiting { .. } => entry.blocked.as_ref().map(|b| b.since),
+            Progress::Planned | Progress::Waiting { .. } => {
+                entry.kept_since.or(entry.blocked.as_ref().map(|b| b.since))
+            }
             Progress::Surging { since } | Progress::Terminating { since } => Some(since),
             Progress::WaitingForJob => Some(self.started),
             _ => None,
@@ -242,7 +249,7 @@ fn untouched(node: &Node) -> bool {
 }
 
 /// Its deletion was requested, or may have been.
-fn is_leaving(entry: &Entry) -> bool {
+pub(super) fn is_leaving(entry: &Entry) -> bool {
     let asked = matches!(
         entry.progress,
         Progress::InFlight | Progress::Unknown | Progress::Surging { .. } | Progress::Terminating { .. }

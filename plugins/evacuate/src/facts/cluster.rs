@@ -146,6 +146,8 @@ pub struct Facts {
     pub volumes: Seen<Volumes>,
     /// Volumes that are attached to the nodes to be drained; read only with `--delete` or for unreachable nodes.
     pub attachments: Seen<Vec<Attachment>>,
+    /// Those of the nodes to be drained on which Calico runs in its eBPF mode; read only with `--delete`.
+    pub ebpf_nodes: Seen<BTreeSet<String>>,
     pub silence: Option<Silence>,
     /// Names of NodeMaintenance objects, by node.
     pub maintenances: BTreeMap<String, String>,

@@ -13,6 +13,7 @@ mod job;
 mod node;
 mod pod;
 mod quantity;
+mod replicas;
 mod scaling;
 pub mod surge;
 mod template;
@@ -29,6 +30,7 @@ pub use node::{CORDONED, Node, OUT_OF_SERVICE, OUT_OF_SERVICE_TAINT, OutOfServic
 pub use pod::Phase;
 pub use pod::{Claim, Owner, Pod, UNSCHEDULABLE_TAINT, tolerates};
 pub use quantity::{Milli, Resources, milli};
+pub use replicas::WorkloadName;
 pub use scaling::{Quota, Scaling};
 pub use template::{CreatesPods, Template};
 pub use upkeep::args::is_subdomain as is_node_name;

@@ -17,12 +17,17 @@ pub struct Template {
     pub title: String,
     /// The ServiceAccount in `kube-system` with which the controller manager creates such pods.
     pub creator: &'static str,
+    /// How many pods the workload wants.
+    pub replicas: usize,
     /// As JSON, which needs far less memory.
     pub pod: Vec<u8>,
 }
 
 pub trait CreatesPods: Resource<DynamicType = ()> + Sized {
     const CREATOR: &'static str;
+
+    /// `None` means the default of the API, which is 1.
+    fn replicas(&self) -> Option<i32>;
 
     /// `old` is the name of the pod that it replaces.
     fn next_pod(self, old: &str) -> Option<PodTemplateSpec>;
@@ -32,6 +37,7 @@ pub trait CreatesPods: Resource<DynamicType = ()> + Sized {
         let above: Option<Owner> =
             Owner::controller(self.meta().owner_references.clone()).filter(|above| above.kind == "Deployment");
         let shown: Owner = above.unwrap_or_else(|| owner.clone().into());
+        let replicas: usize = usize::try_from(self.replicas().unwrap_or(1)).ok()?;
         let PodTemplateSpec { metadata, spec } = self.next_pod(old)?;
         let mut pod = core::Pod {
             spec,
@@ -48,6 +54,7 @@ pub trait CreatesPods: Resource<DynamicType = ()> + Sized {
         Some(Template {
             title: format!("{} {namespace}/{}", shown.kind, shown.name),
             creator: Self::CREATOR,
+            replicas,
             pod: serde_json::to_vec(&pod).ok()?,
         })
     }
@@ -55,6 +62,14 @@ pub trait CreatesPods: Resource<DynamicType = ()> + Sized {
 
 impl CreatesPods for ReplicaSet {
     const CREATOR: &'static str = "replicaset-controller";
+
+    /// During a rollout it has only a share of the replicas of its Deployment.
+    fn replicas(&self) -> Option<i32> {
+        let whole: Option<&String> = self.annotations().get("deployment.kubernetes.io/desired-replicas");
+        whole
+            .and_then(|count| count.parse().ok())
+            .or(self.spec.as_ref()?.replicas)
+    }
 
     fn next_pod(self, _: &str) -> Option<PodTemplateSpec> {
         self.spec?.template
@@ -64,6 +79,10 @@ impl CreatesPods for ReplicaSet {
 impl CreatesPods for ReplicationController {
     const CREATOR: &'static str = "replication-controller";
 
+    fn replicas(&self) -> Option<i32> {
+        self.spec.as_ref()?.replicas
+    }
+
     fn next_pod(self, _: &str) -> Option<PodTemplateSpec> {
         self.spec?.template
     }
@@ -71,6 +90,10 @@ impl CreatesPods for ReplicationController {
 
 impl CreatesPods for StatefulSet {
     const CREATOR: &'static str = "statefulset-controller";
+
+    fn replicas(&self) -> Option<i32> {
+        self.spec.as_ref()?.replicas
+    }
 
     /// Nothing with a partition: then the pod can come from an earlier template.
     fn next_pod(self, old: &str) -> Option<PodTemplateSpec> {

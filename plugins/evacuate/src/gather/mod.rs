@@ -4,6 +4,7 @@
 
 pub mod access;
 pub mod admission;
+mod calico;
 mod details;
 mod lists;
 pub mod locks;
@@ -95,6 +96,9 @@ pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -
     workloads::complete(&lists, &mut facts).await?;
     if options.delete || facts.silence.is_some() {
         unreachable::attachments(&lists, &mut facts).await?;
+    }
+    if options.delete {
+        facts.ebpf_nodes = calico::ebpf_nodes(&lists, &facts).await?;
     }
     // An earlier run with --surge may have left it unfinished, whatever the options of this run. A run on another node
     // may have scaled a Deployment that also has pods here.

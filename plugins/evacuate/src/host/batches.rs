@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     drive::lease::Lease,
-    roll::{Manner, Roll},
+    roll::Roll,
     rules::options::{Options, PoweredOff},
 };
 
@@ -38,6 +38,8 @@ impl Work<'_> {
             timeout: self.drain.timeout.map(|_| self.time.left()),
             format: Format::Table,
             yes: true,
+            accepted_outages: self.outages.clone(),
+            ignores_returned: self.options.ignores("ReturnedPods"),
             ..self.drain.clone()
         };
         if drained().all(|job| job.scene.has_silent_kubelet()) {
@@ -81,7 +83,7 @@ impl Permitted<'_> {
     pub(super) async fn all(&self, jobs: &mut [Job], velero: Option<Planned<'_>>) -> Result<()> {
         if jobs.iter().any(|job| job.next.steps.contains(&Step::Save)) {
             self.saving
-                .prepare()
+                .prepare(jobs.len())
                 .await
                 .map_err(|error| error.with_exit(Exit::Refused))?;
         }
@@ -158,13 +160,7 @@ impl Permitted<'_> {
             self.options.operation.name(),
             roll.options.names.join(", ")
         );
-        let manner = Manner {
-            is_part: true,
-            requires_room: self.options.requires_room,
-        };
-        let ended: Result<()> = roll
-            .until_failure(self.permit, &self.ui, manner, &unfinished, step)
-            .await;
+        let ended: Result<()> = roll.run_part(self.permit, &self.ui, &unfinished, step).await;
         ended.map_err(|error| self.with_way_back(error, &roll.options.names))
     }
 

@@ -23,6 +23,7 @@ mod repair;
 mod report;
 mod saved;
 mod steps;
+mod templates;
 mod token;
 mod waiting;
 
@@ -45,6 +46,7 @@ use self::{
 };
 use crate::{
     drive::saving::RunBackup,
+    facts::WorkloadName,
     gather::Lists,
     rules::{
         host::{HostOptions, Operation},
@@ -66,6 +68,8 @@ struct Work<'a> {
     hosts: Hosts,
     saving: RunBackup,
     kubeadm: Kubeadm,
+    /// The workloads whose outage the preview has shown. The work begins only if the user accepts it.
+    outages: BTreeSet<WorkloadName>,
     report: &'a RefCell<Report>,
     run: &'a Maintenance,
 }
@@ -128,6 +132,7 @@ pub async fn run(connection: &Connection, drain: &Options, options: &HostOptions
             },
             saving: RunBackup::new(connection),
             kubeadm: Kubeadm::default(),
+            outages: BTreeSet::new(),
             report: &report,
             run: &run,
         };
@@ -160,8 +165,9 @@ impl Work<'_> {
             return time.within("all images were removed", self.prune(&scenes)).await;
         }
         let mut jobs = self.jobs(scenes)?;
-        let namespaces = time.reading(self.preview(&jobs)).await?;
-        let velero = self.options.velero.plan(self.connection, &namespaces, &self.ui).await?;
+        let (pods, outages) = time.reading(self.preview(&jobs)).await?;
+        self.outages = outages;
+        let velero = self.options.velero.plan_drain(self.connection, &pods, &self.ui).await?;
         let Some(permit) = self.run.begin(self.questions(&jobs)).await? else {
             self.ui.status("nothing was changed (dry run)");
             return Ok(());
@@ -177,6 +183,10 @@ impl Work<'_> {
             done,
             earlier: &[],
         }
+    }
+
+    fn node_pods(&self) -> NodePods {
+        NodePods::new(self.connection, &self.options.kube, &self.options.via)
     }
 
     fn warn(&self, text: String) {

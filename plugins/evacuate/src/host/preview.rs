@@ -9,6 +9,7 @@ use upkeep::{
     args::DryRun,
     lock::lease,
     maintenance::Question,
+    report::ObjRef,
     ui::{list, plural},
 };
 
@@ -16,15 +17,18 @@ use super::{
     Job, Work,
     decide::{Case, Step, order},
     facts::Scene,
-    report,
+    proofs, report,
 };
 use crate::{
+    confirm::outage_question,
+    facts::WorkloadName,
     plan::Plan,
     rules::{host::Operation, options::Options},
 };
 
 /// Findings of an evacuation that the steps handle.
-const HANDLED: [&str; 5] = [
+const HANDLED: [&str; 6] = [
+    "calico-ebpf",
     "etcd-member",
     "etcd-unknown",
     "kubelet-running",
@@ -64,9 +68,10 @@ impl Work<'_> {
         last.map_or(Ok(jobs), Err)
     }
 
-    /// Returns the namespaces of the pods that leave.
-    pub(super) async fn preview(&self, jobs: &[Job]) -> Result<BTreeSet<String>> {
-        let (mut namespaces, mut warnings, mut pods): (BTreeSet<String>, Vec<String>, usize) = Default::default();
+    /// Returns the pods that leave, and the workloads about whose outage the user has to be asked.
+    pub(super) async fn preview(&self, jobs: &[Job]) -> Result<(Vec<ObjRef>, BTreeSet<WorkloadName>)> {
+        let mut outages: BTreeSet<WorkloadName> = BTreeSet::new();
+        let (mut warnings, mut pods): (Vec<String>, Vec<ObjRef>) = Default::default();
         for batch in self.batches(jobs) {
             let options = Options {
                 delete: self.options.operation == Operation::Reset,
@@ -76,19 +81,19 @@ impl Work<'_> {
                 continue;
             }
             let mut plan = Plan::make(self.connection, options, None, self.run.identity(), self.time, &self.ui).await?;
-            plan.judge_outages(self.options.requires_room);
+            outages.extend(plan.unaccepted_outages());
             warnings.extend([plan.waive(&HANDLED), plan.dangers(&self.ui)].concat());
             plan.check(&self.ui)?;
-            pods += plan.pods().len();
-            namespaces.extend(plan.pods().into_iter().filter_map(|pod| pod.namespace));
+            pods.extend(plan.pods());
         }
         self.check_rights(jobs).await?;
         try_join_all(jobs.iter().map(|job| self.check_later_steps(job))).await?;
         report::preview(&self.ui, &self.report.borrow());
-        if pods > 0 {
+        if !pods.is_empty() {
+            let namespaces: BTreeSet<&String> = pods.iter().flat_map(|pod| &pod.namespace).collect();
             self.ui.paragraph(&format!(
                 "This evicts {} in {}.",
-                plural(pods, "pod"),
+                plural(pods.len(), "pod"),
                 list(&namespaces, 5)
             ));
         }
@@ -101,10 +106,10 @@ impl Work<'_> {
             );
         }
         warnings.into_iter().for_each(|text| self.warn(text));
-        Ok(namespaces)
+        Ok((pods, outages))
     }
 
-    /// What the steps after the reset need.
+    /// What the steps after the drain need.
     async fn check_later_steps(&self, job: &Job) -> Result<()> {
         if job.next.steps.contains(&Step::Reset)
             && let Some(refusal) = upkeep_cni::act::reset::refusals(self.connection, &self.host(&job.scene))
@@ -120,7 +125,7 @@ impl Work<'_> {
         if job.next.steps.contains(&Step::Join) {
             self.check_join(&job.scene).await?;
         }
-        Ok(())
+        proofs::check_possible(self, job).await
     }
 
     async fn check_rights(&self, jobs: &[Job]) -> Result<()> {
@@ -165,12 +170,14 @@ impl Work<'_> {
             question.name = Some(job.scene.name.clone());
             question
         };
-        match operation {
+        let outage = outage_question(self.outages.len()).map(|text| Question::new("an outage", text, false));
+        let own: Vec<Question> = match operation {
             _ if changed.is_empty() => Vec::new(),
             Operation::Reboot => vec![ask(format!("Reboot {nodes} of {cluster}?"))],
             Operation::Shutdown => vec![ask(format!("Power off {nodes} of {cluster}?"))],
             Operation::PruneImages | Operation::Repair => vec![ask(format!("Remove the unused images of {nodes}?"))],
             Operation::Reset | Operation::Rejoin => changed.into_iter().map(by_name).collect(),
-        }
+        };
+        outage.into_iter().chain(own).collect()
     }
 }

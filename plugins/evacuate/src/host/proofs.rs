@@ -2,50 +2,71 @@
 
 use std::{
     collections::BTreeSet,
+    pin::pin,
     time::{Duration, Instant},
 };
 
 use k8s_openapi::api::core::v1::Pod;
-use kube::{Api, ResourceExt as _, api::ListParams};
-use upkeep::{
-    Result,
-    pods::{NodePods, Role},
-};
+use kube::{Api, api::ListParams};
+use tokio::time::timeout;
+use upkeep::{Result, args::DryRun, pods::NodePods, ui::Waiting};
 
 use super::{
-    Permitted,
-    decide::proofs::{CHECK, between_joins, check},
+    Job, Permitted, Work,
+    decide::{
+        Step,
+        proofs::{CHECK, after_boot, check, refuse_untested, without_baseline},
+    },
     facts::{Proof, Proofs, Scene},
     machine,
 };
 use crate::facts;
 
-/// For the start of a pod.
+/// For the start of a pod before a reboot, which may be meant to repair the node.
 const STARTING: Duration = Duration::from_secs(30);
 /// One DNS pod that answers is enough.
 const TRIED: usize = 3;
 
-/// The proofs that hold on the drained node. What fails already must not stop the round.
+/// Refuses a reboot or a join after which no new pod could test the node.
+pub async fn check_possible(work: &Work<'_>, job: &Job) -> Result<()> {
+    let (reboots, joins) = (
+        job.next.steps.contains(&Step::Reboot),
+        job.next.steps.contains(&Step::Join),
+    );
+    if !(reboots || joins) || work.options.ignores(CHECK) {
+        return Ok(());
+    }
+    let pods: NodePods = work.node_pods();
+    // A node that has yet to join has no pod whose image the test could use.
+    let possible: Result<()> = match reboots {
+        true => pods.check_possible(&job.scene.name).await,
+        false => pods.check_allowed().await,
+    };
+    let Err(error) = possible else { return Ok(()) };
+    let why: String = format!("no new pod could test it afterwards: {error}");
+    if work.drain.dry_run == DryRun::Client && !pods.is_allowed().await? {
+        // Users with read access still get the preview.
+        work.warn(format!("node/{}: {why}", job.scene.name));
+        return Ok(());
+    }
+    refuse_untested(&work.case(&job.scene, &[]), why, error.hints())
+}
+
+/// The proofs that have to hold after the boot: a new pod, and the traffic that passes on the drained node.
 pub async fn before_reboot(work: &Permitted<'_>, scene: &Scene) -> Result<BTreeSet<Proof>> {
     if work.options.ignores(CHECK) {
         return Ok(BTreeSet::new());
     }
     let addresses: Vec<String> = dns_elsewhere(work, &scene.name).await?;
-    let tried: Proofs = try_all(work, scene, &addresses, !scene.has_silent_kubelet()).await?;
-    let held: BTreeSet<Proof> = tried
-        .iter()
-        .filter_map(|(proof, result)| result.is_ok().then_some(*proof))
-        .collect();
-    let name: &str = &scene.name;
-    if let Some(Err(why)) = tried.get(&Proof::NewPod) {
-        work.warn(format!("no new pod tests node/{name} after its boot: {why}"));
-    }
-    if !held.contains(&Proof::NodeToPod) && !held.contains(&Proof::PodToPod) {
+    let patience: Option<Duration> = (!scene.has_silent_kubelet()).then_some(STARTING);
+    let wanted: BTreeSet<Proof> = after_boot(&try_all(work, scene, &addresses, patience).await?, &addresses);
+    if !wanted.contains(&Proof::NodeToPod) && !wanted.contains(&Proof::PodToPod) {
         work.warn(format!(
-            "no traffic to other nodes tests node/{name} after its boot: it reaches no DNS pod there now"
+            "no traffic to other nodes tests node/{} after its boot: it reaches no DNS pod there now",
+            scene.name
         ));
     }
-    Ok(held)
+    Ok(wanted)
 }
 
 /// Waits until these proofs hold. Routes and rules can follow Ready by some seconds.
@@ -53,9 +74,11 @@ pub async fn require(work: &Permitted<'_>, scene: &Scene, wanted: &BTreeSet<Proo
     if wanted.is_empty() || work.options.ignores(CHECK) {
         return Ok(());
     }
+    let began = Instant::now();
     let hold = async || {
         let addresses: Vec<String> = dns_elsewhere(work, &scene.name).await?;
-        let now: Proofs = try_all(work, scene, &addresses, wanted.contains(&Proof::NewPod)).await?;
+        let left: Duration = work.options.limit.saturating_sub(began.elapsed()).max(STARTING);
+        let now: Proofs = try_all(work, scene, &addresses, wanted.contains(&Proof::NewPod).then_some(left)).await?;
         check(&work.case(scene, &[]), wanted, &now)
     };
     work.run.patiently(&scene.name, hold).await
@@ -63,31 +86,37 @@ pub async fn require(work: &Permitted<'_>, scene: &Scene, wanted: &BTreeSet<Proo
 
 /// A node that the next one does not wait for only has to start a pod.
 pub async fn after_join(work: &Permitted<'_>, scene: &Scene) -> Result<()> {
-    let name: &str = &scene.name;
-    if work.drain.names.len() > 1 {
-        let addresses: Vec<String> = dns_elsewhere(work, name).await?;
-        return require(work, scene, &between_joins(&addresses)).await;
-    }
-    let pods = NodePods::new(work.connection, &work.options.kube, &work.options.via);
-    if let Err(why) = pods.check_possible(name).await {
-        work.warn(format!("no new pod tests node/{name}: {why}"));
-        return Ok(());
-    }
-    require(work, scene, &[Proof::NewPod].into()).await
+    let wanted: BTreeSet<Proof> = match work.drain.names.len() > 1 {
+        true => without_baseline(&dns_elsewhere(work, &scene.name).await?),
+        false => [Proof::NewPod].into(),
+    };
+    require(work, scene, &wanted).await
 }
 
-async fn try_all(work: &Permitted<'_>, scene: &Scene, addresses: &[String], with_pod: bool) -> Result<Proofs> {
+/// `patience` is the time that a new pod gets to start. `None`: only the node itself connects.
+async fn try_all(
+    work: &Permitted<'_>,
+    scene: &Scene,
+    addresses: &[String],
+    patience: Option<Duration>,
+) -> Result<Proofs> {
     // After a reboot that an earlier run has requested, the first reading can have found the machine off.
     let host = work.host(scene);
-    let pods = NodePods::new(work.connection, &work.options.kube, &work.options.via);
+    let pods: NodePods = work.node_pods();
     let mut proofs = Proofs::new();
     let mut uid = String::new();
-    if with_pod && pods.is_allowed().await? {
-        let started: Result<Pod> = pods.start(&scene.name, Role::Network, STARTING, STARTING * 2).await;
-        uid = started.as_ref().ok().and_then(Pod::uid).unwrap_or_default();
+    if let Some(patience) = patience {
+        let mut line = Waiting::new(&work.ui, &scene.name);
+        let mut started = pin!(pods.prove_start(&scene.name, patience));
+        let started: Result<Option<String>> = match timeout(STARTING, &mut started).await {
+            Ok(started) => started,
+            Err(_) => {
+                line.show("its new pod has not started yet");
+                started.await
+            }
+        };
+        uid = started.as_ref().ok().cloned().flatten().unwrap_or_default();
         proofs.insert(Proof::NewPod, started.map(drop).map_err(|error| error.to_string()));
-    } else if with_pod {
-        work.warn("no new pod tests the nodes: that needs the Role kubectl-node-pods (docs/rbac)".to_owned());
     }
     let traffic = machine::traffic(&host, &uid, addresses).await;
     pods.delete_all(&work.ui).await;

@@ -1,7 +1,7 @@
 //! `--prune-images`. It neither cordons nor evicts.
 
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use upkeep::{Error, Result, machine::runtime_of, maintenance::Question};
+use upkeep::{Error, Result, images::Pruning, machine::runtime_of, maintenance::Question};
 
 use super::{
     Permitted, Work,
@@ -23,8 +23,15 @@ fn amount<'a>(images: impl Iterator<Item = &'a Judged>) -> String {
 
 impl Work<'_> {
     pub(super) async fn prune(&self, scenes: &[Scene]) -> Result<()> {
+        scenes
+            .iter()
+            .try_for_each(|scene| self.case(scene, &[]).check_prune())?;
+        let pruning = Pruning {
+            of_workloads: self.images_of_workloads().await?,
+            ..self.options.pruning.clone()
+        };
         let all: Vec<Vec<Judged>> = stream::iter(scenes)
-            .map(|scene| self.judged(scene))
+            .map(|scene| self.judged(scene, &pruning))
             .buffered(AT_ONCE)
             .try_collect()
             .await?;
@@ -57,7 +64,8 @@ impl Work<'_> {
             return Ok(());
         };
         let permitted = Permitted { work: self, permit };
-        let work = stream::iter(scenes.iter().zip(all)).map(|(scene, images)| permitted.remove_images(scene, images));
+        let work = stream::iter(scenes.iter().zip(all))
+            .map(|(scene, images)| permitted.remove_images(scene, images, &pruning));
         let mut errors: Vec<Error> = work
             .buffered(AT_ONCE)
             .filter_map(async |result| result.err())
@@ -68,24 +76,27 @@ impl Work<'_> {
         last.map_or(Ok(()), Err)
     }
 
-    async fn judged(&self, scene: &Scene) -> Result<Vec<Judged>> {
+    async fn judged(&self, scene: &Scene, pruning: &Pruning) -> Result<Vec<Judged>> {
         let case = self.case(scene, &[]);
         case.check_prune()?;
         let mut images = machine::images(&self.host(scene)).await?;
         images.used.extend(self.images_of_pods(&scene.name).await?);
-        case.judge(images)
+        case.judge(images, pruning)
     }
 }
 
 impl Permitted<'_> {
     /// A pod can have started since the preview. Runtimes also remove an image that is in use.
-    async fn remove_images(&self, scene: &Scene, mut images: Vec<Judged>) -> Result<()> {
+    async fn remove_images(&self, scene: &Scene, mut images: Vec<Judged>, pruning: &Pruning) -> Result<()> {
         let name = &scene.name;
         let now = self
-            .judged(&Scene {
-                node: Some(self.node(name).await?),
-                ..scene.clone()
-            })
+            .judged(
+                &Scene {
+                    node: Some(self.node(name).await?),
+                    ..scene.clone()
+                },
+                pruning,
+            )
             .await?;
         for one in &mut images {
             one.kept_because = one

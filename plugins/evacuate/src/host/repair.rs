@@ -9,15 +9,18 @@ use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     health::{Bootstrap, Diagnosis, Fault, Link, Outlook, Repair, View},
+    images::Pruning,
     maintenance::{Permit, Question},
-    pods::{NodePods, Role},
     ssh::Host,
-    ui::escape,
+    ui::{escape, rerun},
 };
 
 use super::{
     Permitted, Work,
-    decide::repair::{Move, next},
+    decide::{
+        proofs::CHECK,
+        repair::{Move, next},
+    },
     facts::{Node, Saved, Scene},
     health::diagnose,
     report::{Examined, Repaired},
@@ -34,6 +37,7 @@ struct Target<'a> {
     /// Empty if the API server does not list them.
     nodes: Vec<Node>,
     done: Vec<Repair>,
+    pruning: Pruning,
 }
 
 pub async fn run(work: &Work<'_>) -> Result<()> {
@@ -119,6 +123,10 @@ impl<'a> Target<'a> {
         };
         scene.others = nodes.iter().filter(|node| node.name != name).cloned().collect();
         scene.machine = Some(work.idle_machine(&scene).await);
+        let mut pruning: Pruning = work.options.pruning.clone();
+        if pruning.is_allowed && object.is_some() {
+            pruning.of_workloads = work.images_of_workloads().await?;
+        }
         let is_read: bool = scene.read_machine().is_some_and(|machine| machine.is_root);
         match (work.pinned(&scene), object) {
             (Err(error), Some(node)) if !is_read => Err(from_api(&name, &node, &error)),
@@ -128,6 +136,7 @@ impl<'a> Target<'a> {
                 scene,
                 nodes,
                 done: Vec::new(),
+                pruning,
             }),
         }
     }
@@ -180,10 +189,10 @@ impl<'a> Target<'a> {
     async fn diagnose(&self, pod_failure: Option<String>) -> Result<Diagnosis> {
         let mut view = View::default();
         view.pod_failure = pod_failure;
-        view.keep_images.clone_from(&self.work.options.keep_images);
+        view.pruning = self.pruning.clone();
         if self.scene.node.is_some() {
-            view.tests_pod =
-                self.work.drain.dry_run == DryRun::None && self.pods().check_possible(&self.scene.name).await.is_ok();
+            view.tests_pod = self.work.drain.dry_run == DryRun::None
+                && self.work.node_pods().check_possible(&self.scene.name).await.is_ok();
             view.node = get_node(self.work, &self.scene.name)
                 .await
                 .ok()
@@ -193,10 +202,6 @@ impl<'a> Target<'a> {
         diagnose(self.work, &self.scene, &self.nodes, &view).await
     }
 
-    fn pods(&self) -> NodePods {
-        NodePods::new(self.work.connection, &self.work.options.kube, &self.work.options.via)
-    }
-
     fn record(&self, change: impl FnOnce(&mut Examined)) {
         if let Some(node) = self.work.report.borrow_mut().diagnoses.last_mut() {
             change(node);
@@ -204,7 +209,10 @@ impl<'a> Target<'a> {
     }
 
     fn show(&self, fault: &Fault) {
-        self.record(|node| node.faults.push(fault.clone()));
+        self.record(|node| {
+            node.faults.push(fault.clone());
+            node.works = Some(false);
+        });
         fault.show(&self.work.ui, &self.scene.name);
     }
 
@@ -275,6 +283,7 @@ impl<'a> Target<'a> {
     async fn verify(&self, diagnosis: &Diagnosis) -> Result<()> {
         let (work, name) = (self.work, &self.scene.name);
         self.show_notes(diagnosis);
+        self.record(|node| node.works = None);
         if let Some(why) = diagnosis.unread {
             return Err(
                 Error::new(Exit::Incomplete, format!("cannot determine whether node/{name} works")).caused_by(why),
@@ -289,26 +298,37 @@ impl<'a> Target<'a> {
             work.ui.paragraph(&format!(
                 "node/{name} is Ready, and shows no fault{limit}; a dry run tests no new pod"
             ));
+            self.record(|node| node.works = Some(true));
             return Ok(());
         }
-        let pods: NodePods = self.pods();
-        if let Err(why) = pods.check_possible(name).await {
-            work.warn(format!("no new pod tests node/{name}: {why}"));
-        } else {
-            let patience: Duration = STARTING * diagnosis.pace.max(1);
-            let started = pods.start(name, Role::Network, patience, patience * 2).await;
-            pods.delete_all(&work.ui).await;
-            if let Err(error) = started {
-                let fault: Option<Fault> = self.diagnose(Some(error.to_string())).await?.fault;
-                return Err(fault.map_or(error, |fault| self.left(&fault, &fault.hint)));
-            }
-            work.ui.status(&format!("node/{name} has started a new pod"));
+        if !work.options.ignores(CHECK) {
+            self.start_pod(diagnosis).await?;
         }
         if self.scene.node.as_ref().is_some_and(|node| node.is_cordoned) {
             work.ui.note(&format!("node/{name} stays cordoned, as it was before"));
         }
-        self.record(|node| node.works = true);
+        self.record(|node| node.works = Some(true));
         work.ui.data(&format!("node/{name} ready"));
+        Ok(())
+    }
+
+    /// A Ready node can still be unable to run pods.
+    async fn start_pod(&self, diagnosis: &Diagnosis) -> Result<()> {
+        let (work, name, pods) = (self.work, &self.scene.name, self.work.node_pods());
+        if let Err(why) = pods.check_possible(name).await {
+            let text: String = format!("node/{name} is Ready, but no new pod could test it");
+            let error = Error::new(Exit::Incomplete, text).caused_by(&why);
+            let flag: String = format!("--ignore-preflight-errors={CHECK}");
+            let hint: String = format!("to go without that test: '{}'", rerun([flag.as_str()]));
+            return Err(why.hints().iter().fold(error, Error::hint).hint(hint).finally());
+        }
+        let started = pods.prove_start(name, STARTING * diagnosis.pace.max(1)).await;
+        pods.delete_all(&work.ui).await;
+        if let Err(error) = started {
+            let fault: Option<Fault> = self.diagnose(Some(error.to_string())).await?.fault;
+            return Err(fault.map_or(error, |fault| self.left(&fault, &fault.hint)));
+        }
+        work.ui.status(&format!("node/{name} has started a new pod"));
         Ok(())
     }
 }
@@ -323,12 +343,7 @@ fn dry_wait(fault: &Fault) -> Duration {
 }
 
 fn recover(work: &Work<'_>, scene: &Scene) -> String {
-    let kept = work
-        .options
-        .keep_images
-        .iter()
-        .map(|pattern| format!("--keep-image={pattern}"));
-    let words: Vec<String> = ["recover".to_owned()].into_iter().chain(kept).collect();
+    let words: Vec<String> = [vec!["recover".to_owned()], work.options.pruning.flags()].concat();
     work.case(scene, &[])
         .command("kubectl etcd-status", &Vec::from_iter(words.iter().map(String::as_str)))
 }

@@ -44,7 +44,8 @@ pub struct Examined {
     pub repairs: Vec<Repaired>,
     /// What is no fault, such as a part that is unread.
     pub notes: Vec<String>,
-    pub works: bool,
+    /// `None`: the run could not determine it.
+    pub works: Option<bool>,
 }
 
 #[derive(Serialize)]
@@ -161,7 +162,7 @@ impl Report {
 
     pub fn print(&self, ui: &Ui, format: Format, error: Option<&Error>) -> Result<()> {
         if format == Format::Name && !self.diagnoses.is_empty() {
-            let working = self.diagnoses.iter().filter(|node| node.works);
+            let working = self.diagnoses.iter().filter(|node| node.works == Some(true));
             working.for_each(|node| ui.data(&format!("node/{}", node.name)));
         } else if format == Format::Name {
             let finished = self
@@ -217,6 +218,7 @@ pub fn planned(case: &Case<'_>, step: Step) -> String {
             &format!("run kubeadm reset, which destroys {}", lost.join("; also "))
         }
         Step::CleanNetwork => "remove cni0, and the rules, links and state of kube-proxy and the CNI",
+        Step::MoveCopies => "move the old keys and etcd data that repairs have left there into the backup",
         Step::Join if case.scene.is_control_plane(case.options) => "run kubeadm join as a control plane node",
         Step::Join => "run kubeadm join as a worker",
         Step::AwaitJoin => "wait until it is Ready",
@@ -239,6 +241,7 @@ pub fn result(step: Step) -> Option<&'static str> {
         Step::AwaitBoot => "rebooted",
         Step::AwaitOff => "shut down",
         Step::Reset => "reset",
+        Step::MoveCopies => "copies moved to the backup",
         Step::Join => "joined",
         Step::AwaitJoin => "ready",
         _ => return None,

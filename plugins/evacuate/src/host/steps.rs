@@ -8,7 +8,7 @@ use upkeep::{Error, Result, output::Format};
 use super::{
     Job, Permitted,
     decide::{Step, ending::Reached},
-    facts::Scene,
+    facts::{Machine, Scene},
     machine, proofs, report,
 };
 use crate::{drive::removal::remove, rules::options::Options};
@@ -99,6 +99,7 @@ impl Permitted<'_> {
             Step::RemoveMember => self.remove_member(scene).await?,
             Step::Reset => self.reset(scene).await?,
             Step::CleanNetwork => self.clean_network(scene).await?,
+            Step::MoveCopies => self.move_copies(scene).await?,
             Step::Join => self.join(scene).await?,
             Step::AwaitJoin => self.await_join(scene).await?,
             Step::Uncordon => {
@@ -193,6 +194,25 @@ impl Permitted<'_> {
             ))
         });
         Ok(())
+    }
+
+    /// They are deleted on the machine only when the backup has them.
+    async fn move_copies(&self, scene: &Scene) -> Result<()> {
+        let copies: Vec<&str> = scene.read_machine().into_iter().flat_map(Machine::own_copies).collect();
+        let call = async |function: &str| self.act(scene, &[&[function], &copies[..]].concat(), b"").await;
+        call("pack_copies").await?;
+        let mut archive: Vec<u8> = Vec::new();
+        // The output of one call is limited, and old data of etcd can be large.
+        for number in 0_u32.. {
+            let part: Vec<u8> = self.act(scene, &["read_copies", &number.to_string()], b"").await?;
+            if part.is_empty() {
+                break;
+            }
+            archive.extend(part);
+        }
+        let file: String = format!("machines/{}.copies.tar.gz", scene.name);
+        self.saving.backup().await?.save_file(&file, &archive)?;
+        call("delete_copies").await.map(drop)
     }
 
     /// The cordon of another evacuation or user stays.

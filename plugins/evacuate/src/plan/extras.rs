@@ -14,7 +14,7 @@ use upkeep::{
 use super::Plan;
 use crate::{
     confirm,
-    facts::Facts,
+    facts::{Facts, WorkloadName},
     gather::admission::denials,
     preflight::{admission::last_replicas, preview::Preview},
     render::{self, document},
@@ -46,9 +46,25 @@ pub(super) async fn check_admission(
 }
 
 impl Plan {
-    /// `--require-room` is not among the [`crate::Options`], because programs construct those.
-    pub(crate) fn judge_outages(&mut self, requires_room: bool) {
-        self.preview.judge_outages(&self.facts, requires_room);
+    /// Removes the outages, for a plan of nodes that are not all cordoned at the same time.
+    pub(crate) fn forget_outages(&mut self) {
+        self.preview.outages.foreseen.clear();
+        self.preview.judge_outages(&self.settings);
+    }
+
+    /// Adds the outages of the plan for a part of the nodes.
+    pub(crate) fn take_outages(&mut self, part: Self) {
+        self.preview.outages.foreseen.extend(part.preview.outages.foreseen);
+        self.preview.judge_outages(&self.settings);
+    }
+
+    /// The workloads about whose outage the user has to be asked.
+    pub(crate) fn unaccepted_outages(&self) -> BTreeSet<WorkloadName> {
+        self.preview
+            .outages
+            .unaccepted(&self.settings.options)
+            .cloned()
+            .collect()
     }
 
     /// Drops findings whose cause the caller handles itself, and returns the warnings that are left.
@@ -57,7 +73,7 @@ impl Plan {
         let warnings = self
             .preview
             .shown()
-            .filter(|finding| finding.severity == Severity::Warning);
+            .filter(|finding| finding.severity == Severity::Warning || finding.id == "only-replica");
         warnings.map(render::sentence).collect()
     }
 
@@ -83,10 +99,9 @@ impl Plan {
                     .print(ui, options.format),
             )
         };
-        let namespaces: BTreeSet<String> = self.pods().into_iter().filter_map(|pod| pod.namespace).collect();
         let planned = self
             .time
-            .reading(velero.plan(&self.driver.connection, &namespaces, ui))
+            .reading(velero.plan_drain(&self.driver.connection, &self.pods(), ui))
             .await
             .inspect_err(report)?;
         if let Some(backup) = planned.filter(|_| options.dry_run == DryRun::None) {

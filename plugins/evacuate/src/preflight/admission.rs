@@ -7,11 +7,13 @@ use upkeep::report::{Finding, Severity};
 use super::{
     budgets::When,
     capacity::Fit,
+    outages::{Outage, budget_keeps_one},
     preview::{PodPlan, Preview},
+    replicas::Cause,
 };
 use crate::{
     facts::{Denial, Facts, Pod, Template, Uid, fits_quota},
-    rules::options::{OnBlocked, Settings, Verb},
+    rules::options::Settings,
 };
 
 pub struct LastReplicas<'a> {
@@ -66,9 +68,13 @@ impl LastReplicas<'_> {
                 format!("it competes with other replacements: {text}"),
             ),
             Denial::Quota(text) | Denial::Certain(text) => {
-                let finding: Finding = self.denied(&text, facts, settings);
-                self.mark(&mut preview.pods, finding.severity);
-                finding
+                self.mark(&mut preview.pods);
+                if !budget_keeps_one(facts, settings, &self.pods) {
+                    return self.foresee_outage(text, preview);
+                }
+                let evidence = format!("{title} cannot move, because the API server denies a replacement: {text}");
+                Finding::warning("replacement-denied", evidence)
+                    .hint("its budget blocks the run until the workload or that rule is changed")
             }
         };
         preview
@@ -76,46 +82,19 @@ impl LastReplicas<'_> {
             .push(finding.about(self.pods.iter().map(|pod| pod.reference())));
     }
 
-    fn denied(&self, text: &str, facts: &Facts, settings: &Settings) -> Finding {
-        let (severity, effect, hint) = if self.is_protected(facts, settings) {
-            (
-                Severity::Warning,
-                "cannot move",
-                "its budget blocks the run until the workload or that rule is changed",
-            )
-        } else if settings.options.allowed.force {
-            (
-                Severity::Warning,
-                "will be left with no pod",
-                "it stays down until the workload or that rule is changed",
-            )
-        } else {
-            (
-                Severity::Refusal,
-                "would be left with no pod",
-                "change the workload or that rule first; to accept the outage, re-run with --force",
-            )
+    fn foresee_outage(&self, denial: String, preview: &mut Preview) {
+        let Some(name) = self.pods.first().and_then(|pod| pod.workload()) else {
+            return;
         };
-        let evidence: String = format!(
-            "{} {effect}, because the API server denies a replacement: {text}",
-            self.template.title
-        );
-        Finding::new("replacement-denied", severity, evidence).hint(hint)
+        let outage = Outage {
+            cause: Cause::Denied(denial),
+            pods: self.pods.iter().map(|pod| pod.reference()).collect(),
+            may_surge: false,
+        };
+        preview.outages.add(name, outage);
     }
 
-    /// Whether a budget keeps one of them running.
-    fn is_protected(&self, facts: &Facts, settings: &Settings) -> bool {
-        let obeys: bool =
-            settings.verb == Verb::Evict && !matches!(settings.options.on_blocked, OnBlocked::DeleteAfter(_));
-        let mut budgets = self.pods.iter().take(1).flat_map(|pod| facts.budgets_of(pod));
-        // A budget that is closed now can be opened by an operator.
-        obeys
-            && budgets.any(|budget| {
-                usize::try_from(budget.allowed).is_ok_and(|allowed| (1..self.pods.len()).contains(&allowed))
-            })
-    }
-
-    fn mark(&self, plans: &mut [PodPlan], severity: Severity) {
+    fn mark(&self, plans: &mut [PodPlan]) {
         for plan in plans
             .iter_mut()
             .filter(|plan| self.pods.iter().any(|pod| pod.uid == plan.pod.uid))
@@ -123,9 +102,6 @@ impl LastReplicas<'_> {
             plan.fit = Some(Fit::NotReplaced {
                 why: "denied".to_owned(),
             });
-            if severity == Severity::Refusal {
-                plan.when = When::Blocked;
-            }
         }
     }
 }

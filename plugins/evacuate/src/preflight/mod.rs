@@ -17,5 +17,6 @@ pub mod preview;
 #[cfg(test)]
 mod random;
 pub mod removal;
+pub mod replicas;
 pub mod surge;
 pub mod webhooks;

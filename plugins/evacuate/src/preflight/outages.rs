@@ -1,153 +1,284 @@
-//! Pods whose replacements find no room, and the workloads that are down without them.
+//! Tells the user which workloads will be down, and decides whether that needs consent.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use upkeep::{
+    client::Feature,
     report::{Finding, ObjRef, Severity},
-    ui::list,
+    ui::{list, plural},
 };
 
 use super::{
     capacity::{Fit, Obstacle},
+    critical::is_dns,
     pinned::pinned,
     preview::Preview,
+    replicas::{Cause, Forecast, Replicas},
 };
 use crate::{
-    facts::{Facts, Pod, Uid},
-    rules::jobs::is_job,
+    facts::{Facts, Pod, Uid, WorkloadName},
+    rules::options::{OnBlocked, OnOutage, Options, Settings, SurgeMode, Verb},
 };
 
-const NO_ROOM: &str = "no-room";
-const TIGHT_ROOM: &str = "tight-room";
-/// They say that the workload is down for a moment, which is less than [`NO_ROOM`] says.
-const BRIEF_OUTAGES: [&str; 3] = ["only-replica", "system-replica", "all-replicas"];
-/// So many workloads are named.
-const SHOWN: usize = 3;
+/// So many workloads are named in a finding.
+const SHOWN: usize = 20;
+
+/// A workload that will have no Ready pod for longer than a new pod needs to start.
+#[derive(Debug, Clone)]
+pub struct Outage {
+    pub cause: Cause,
+    /// Its Ready pods.
+    pub pods: Vec<ObjRef>,
+    /// Whether `--surge` would avoid it once the cluster has another node.
+    pub may_surge: bool,
+}
 
 #[derive(Debug, Default)]
 pub struct Outages {
-    /// The last Ready replicas of workloads that get no replacement, or may get none.
-    pods: BTreeSet<Uid>,
-    /// The last Ready replicas for which that is unknown, with the reason.
+    pub foreseen: BTreeMap<WorkloadName, Outage>,
+    /// Those of the preview that are about `foreseen`.
+    findings: Vec<Finding>,
+    /// Single replicas whose room is unknown, with the reason.
     unknown: Vec<(ObjRef, String)>,
-    /// By the UID of their controller.
+    /// Why no other node can run the pods of a controller, by its UID.
     pub obstacles: BTreeMap<Uid, Obstacle>,
     /// The IDs of findings, each with a pod about which another finding says more.
     pub repeats: BTreeSet<(&'static str, Uid)>,
 }
 
-/// What would be down without the pod. The ReplicaSets of a Deployment count together.
-fn workload(pod: &Pod) -> Option<String> {
-    let owner = pod.owner.as_ref().filter(|owner| !is_job(owner))?;
-    let hash: Option<String> = pod.labels.get("pod-template-hash").map(|hash| format!("-{hash}"));
-    Some(match hash.and_then(|hash| owner.name.strip_suffix(&hash)) {
-        Some(name) => format!("Deployment {}/{name}", pod.namespace),
-        None => format!("{} {}/{}", owner.kind, pod.namespace, owner.name),
-    })
+/// Whether a budget keeps one of several replicas running, so that the run waits instead.
+pub fn budget_keeps_one(facts: &Facts, settings: &Settings, replicas: &[&Pod]) -> bool {
+    let is_bypassed: bool =
+        settings.verb != Verb::Evict || matches!(settings.options.on_blocked, OnBlocked::DeleteAfter(_));
+    let mut budgets = replicas.iter().take(1).flat_map(|pod| facts.budgets_of(pod));
+    // A budget that allows nothing now can be opened by an operator.
+    !is_bypassed
+        && budgets
+            .any(|budget| usize::try_from(budget.allowed).is_ok_and(|allowed| (1..replicas.len()).contains(&allowed)))
 }
 
-fn serves(pod: &Pod) -> bool {
-    pod.ready && pod.is_living()
+fn may_surge(facts: &Facts, settings: &Settings, workload: &Replicas<'_>) -> bool {
+    let has_flag: bool =
+        settings.options.surge == SurgeMode::Off && settings.verb == Verb::Evict && settings.rules.chosen.is_none();
+    let can_run_twice = |pod: &&Pod| {
+        let has_exclusive_volume: bool = facts
+            .volumes
+            .known()
+            .is_some_and(|all| all.of(pod).any(|volume| !volume.is_shared));
+        pinned(pod, &facts.volumes).is_none() && !has_exclusive_volume && pod.scheduling.host_ports.is_empty()
+    };
+    has_flag
+        && !Feature::DeletionCost.is_missing(facts.release)
+        && workload.name.kind == "Deployment"
+        && workload.ready.iter().all(can_run_twice)
 }
 
 impl Outages {
-    /// `evicted` leave before their replacements are Ready.
-    pub fn new(facts: &Facts, evicted: &[&Pod], fits: &BTreeMap<Uid, Fit>) -> Self {
+    /// `evicted` and the pods of `workloads` leave without a surge.
+    pub fn new(
+        facts: &Facts,
+        settings: &Settings,
+        workloads: &[&Replicas<'_>],
+        evicted: &[&Pod],
+        fits: &BTreeMap<Uid, Fit>,
+    ) -> Self {
         let mut outages = Self::default();
-        let in_doubt = |pod: &&&Pod| !matches!(fits.get(&pod.uid), Some(Fit::Fits { .. } | Fit::NotReplaced { .. }));
-        let doubtful: BTreeSet<&Uid> = evicted.iter().filter(in_doubt).map(|pod| &pod.uid).collect();
-        let mut ready: BTreeMap<String, Vec<&Pod>> = BTreeMap::new();
-        for pod in facts.pods.iter().filter(|pod| !doubtful.is_empty() && serves(pod)) {
-            if let Some(name) = workload(pod) {
-                ready.entry(name).or_default().push(pod);
-            }
-        }
-        ready.retain(|_, pods| pods.iter().all(|pod| doubtful.contains(&pod.uid)));
-        for pods in ready.into_values() {
-            let unknown = pods.iter().find_map(|pod| match fits.get(&pod.uid)? {
-                Fit::Unknown { why } => Some((pod.reference(), why.clone())),
-                _ => None,
-            });
-            match unknown {
-                Some(unknown) => outages.unknown.push(unknown),
-                None => outages.pods.extend(pods.iter().map(|pod| pod.uid.clone())),
+        for workload in workloads {
+            match (&workload.forecast, workload.last()) {
+                (Forecast::Outage(_), _) if budget_keeps_one(facts, settings, &workload.ready) => {}
+                (Forecast::Outage(cause), _) => {
+                    let outage = Outage {
+                        cause: cause.clone(),
+                        pods: workload.ready.iter().map(|pod| pod.reference()).collect(),
+                        may_surge: may_surge(facts, settings, workload),
+                    };
+                    outages.foreseen.insert(workload.name.clone(), outage);
+                }
+                (Forecast::Gap, Some(pod)) => {
+                    if let Some(Fit::Unknown { why }) = fits.get(&pod.uid) {
+                        outages.unknown.push((pod.reference(), why.clone()));
+                    }
+                }
+                _ => {}
             }
         }
         for pod in evicted {
-            if let Some(obstacle) = fits.get(&pod.uid).and_then(Fit::impossible) {
-                outages.note(facts, pod, obstacle);
+            let (Some(owner), Some(obstacle)) = (&pod.owner, fits.get(&pod.uid).and_then(Fit::impossible)) else {
+                continue;
+            };
+            outages.obstacles.insert(owner.uid.clone(), obstacle.clone());
+            if pinned(pod, &facts.volumes).is_some() {
+                outages.repeats.insert(("local-volume", pod.uid.clone()));
             }
         }
         outages
     }
 
-    fn note(&mut self, facts: &Facts, pod: &Pod, obstacle: &Obstacle) {
-        if let Some(owner) = &pod.owner {
-            self.obstacles.insert(owner.uid.clone(), obstacle.clone());
+    /// Adds an outage that was found later. It replaces what the other findings say about these pods.
+    pub fn add(&mut self, name: WorkloadName, outage: Outage) {
+        for id in ["only-replica", "system-replica", "all-replicas"] {
+            self.repeats.extend(outage.pods.iter().map(|pod| (id, pod.uid.clone())));
         }
-        let brief = BRIEF_OUTAGES.into_iter().filter(|_| self.pods.contains(&pod.uid));
-        let local = pinned(pod, &facts.volumes).map(|_| "local-volume");
-        self.repeats.extend(brief.chain(local).map(|id| (id, pod.uid.clone())));
+        self.foreseen.insert(name, outage);
     }
 
-    /// One for each obstacle. Room that is only tight matters for the last replicas.
-    pub fn findings(&self, moved: &[&Pod], fits: &BTreeMap<Uid, Fit>) -> Vec<Finding> {
-        let mut groups: BTreeMap<(bool, &'static str, &Obstacle), Vec<&Pod>> = BTreeMap::new();
+    /// Pods without room whose workloads keep another Ready pod: one finding for each obstacle.
+    pub fn without_room(&self, moved: &[&Pod], fits: &BTreeMap<Uid, Fit>) -> Vec<Finding> {
+        let mut groups: BTreeMap<&Obstacle, Vec<ObjRef>> = BTreeMap::new();
         for pod in moved {
-            let is_last: bool = self.pods.contains(&pod.uid);
-            let (id, obstacle) = match fits.get(&pod.uid) {
-                Some(Fit::Impossible { obstacle, .. }) => (NO_ROOM, obstacle),
-                Some(Fit::Tight { obstacle, .. }) if is_last => (TIGHT_ROOM, obstacle),
-                _ => continue,
-            };
-            groups.entry((!is_last, id, obstacle)).or_default().push(pod);
+            let has_outage = || pod.workload().is_some_and(|name| self.foreseen.contains_key(&name));
+            if let Some(obstacle) = fits.get(&pod.uid).and_then(Fit::impossible).filter(|_| !has_outage()) {
+                groups.entry(obstacle).or_default().push(pod.reference());
+            }
         }
-        let findings = groups.into_iter().map(|((has_others, id, obstacle), pods)| {
-            let names: BTreeSet<String> = pods.iter().filter_map(|pod| workload(pod)).collect();
-            let (replicas, fit) = if pods.len() == 1 {
-                ("replica", "fits")
-            } else {
-                ("replicas", "fit")
+        let findings = groups.into_iter().map(|(obstacle, pods)| {
+            let what: &str = match pods.len() {
+                1 => "the replacement of this pod",
+                _ => "the replacements of these pods",
             };
-            let last: String = format!("the last Ready {replicas} of {}", list(names, SHOWN));
-            let effect: String = match (has_others, id, pods.len()) {
-                (true, _, 1) => "no other node can run the replacement of this pod".to_owned(),
-                (true, ..) => "no other node can run the replacements of these pods".to_owned(),
-                (false, NO_ROOM, _) => format!("{last} {fit} on no other node"),
-                (false, ..) => format!("{last} may fit on no other node"),
-            };
-            Finding::warning(id, format!("{effect}: {}", obstacle.text))
-                .about(pods.iter().map(|pod| pod.reference()))
+            Finding::warning("no-room", format!("no other node can run {what}: {}", obstacle.text))
+                .about(pods)
                 .hint(&obstacle.step)
+        });
+        findings.collect()
+    }
+
+    /// The outages that the user has yet to accept.
+    pub fn unaccepted<'a>(&'a self, options: &'a Options) -> impl Iterator<Item = &'a WorkloadName> {
+        self.foreseen.keys().filter(|name| !options.accepts_outage(name))
+    }
+
+    /// One finding for each cause.
+    fn by_cause(&self, options: &Options) -> Vec<Finding> {
+        let mut groups: BTreeMap<&Cause, Vec<(&WorkloadName, &Outage)>> = BTreeMap::new();
+        for (name, outage) in &self.foreseen {
+            groups.entry(&outage.cause).or_default().push((name, outage));
+        }
+        let findings = groups.into_iter().map(|(cause, group)| {
+            let pods: Vec<ObjRef> = group.iter().flat_map(|(_, outage)| outage.pods.clone()).collect();
+            let names: String = list(group.iter().map(|(name, _)| name.to_string()), SHOWN);
+            let (id, evidence, mut hint) = describe(cause, &names, pods.len());
+            if matches!(cause, Cause::NoRoom(_) | Cause::TightRoom(_)) && group.iter().any(|(_, one)| one.may_surge) {
+                hint += "; if an autoscaler can add a node, re-run with --surge";
+            }
+            let is_refused: bool =
+                options.on_outage != OnOutage::Ask && group.iter().any(|(name, _)| !options.accepts_outage(name));
+            let severity = if is_refused {
+                Severity::Refusal
+            } else {
+                Severity::Warning
+            };
+            Finding::new(id, severity, evidence).about(pods).hint(hint)
         });
         findings.collect()
     }
 }
 
-impl Preview {
-    /// Applies `--require-room`, or names it. Programs that use the library have no such flag.
-    pub fn judge_outages(&mut self, facts: &Facts, requires_room: bool) {
-        let is_outage = |finding: &&mut Finding| {
-            let mut subjects = finding.subjects.iter();
-            [NO_ROOM, TIGHT_ROOM].contains(&finding.id) && subjects.any(|pod| self.outages.pods.contains(&pod.uid))
-        };
-        for finding in self.findings.iter_mut().filter(is_outage) {
-            let step: String = finding.hint.take().unwrap_or_default();
-            if requires_room {
-                finding.severity = Severity::Refusal;
-                finding.hint = Some(format!("{step}; to accept the outage, re-run without --require-room"));
-            } else {
-                finding.hint = Some(format!("{step}; --require-room refuses such an outage"));
+/// The ID of the finding, its evidence, and the step that avoids the outage.
+fn describe(cause: &Cause, names: &str, pods: usize) -> (&'static str, String, String) {
+    let (last, fit) = match pods {
+        1 => (format!("the last Ready replica of {names}"), "fits"),
+        _ => (format!("the last Ready replicas of {names}"), "fit"),
+    };
+    match cause {
+        Cause::NoRoom(Obstacle { text, step }) => (
+            "no-room",
+            format!("{last} {fit} on no other node: {text}"),
+            step.clone(),
+        ),
+        Cause::TightRoom(Obstacle { text, step }) => (
+            "tight-room",
+            format!("{last} may fit on no other node: {text}"),
+            step.clone(),
+        ),
+        Cause::SharedVolume => (
+            "shared-volume",
+            format!(
+                "{last} must stop before a replacement can start: the replicas share a volume that only one node can use"
+            ),
+            "give each replica its own volume, or use one with the access mode ReadWriteMany".to_owned(),
+        ),
+        Cause::ReplacementsUnseen => (
+            "replacements-unseen",
+            format!(
+                "{last} may be on these nodes, and you cannot list the pods of other nodes to wait for a replacement"
+            ),
+            "ask for permission to list pods in all namespaces".to_owned(),
+        ),
+        Cause::Denied(text) => (
+            "replacement-denied",
+            format!("{names} would be left with no pod, because the API server denies a replacement: {text}"),
+            "change the workload or that rule first".to_owned(),
+        ),
+    }
+}
+
+/// Workloads that lose all their Ready pods without an outage. `explained` are pods that have a finding of their own.
+pub fn interruptions(
+    facts: &Facts,
+    settings: &Settings,
+    workloads: &[&Replicas<'_>],
+    explained: &BTreeSet<Uid>,
+) -> Vec<Finding> {
+    let mut groups: BTreeMap<&'static str, Vec<&Replicas<'_>>> = BTreeMap::new();
+    for workload in workloads {
+        let id: &str = match workload.forecast {
+            _ if workload
+                .ready
+                .iter()
+                .any(|pod| is_dns(pod) || explained.contains(&pod.uid)) =>
+            {
+                continue;
             }
-        }
-        if requires_room {
-            self.findings.extend(self.unchecked(facts));
-            self.findings
-                .sort_by_key(|finding| (std::cmp::Reverse(finding.severity), finding.id != "claimed"));
-        }
+            Forecast::Gap if workload.name.namespace == "kube-system" => "system-replica",
+            Forecast::Gap => "only-replica",
+            Forecast::Waits if workload.ready.iter().all(|pod| facts.budgets_of(pod).next().is_some()) => continue,
+            Forecast::Waits => "all-replicas",
+            Forecast::Unaffected | Forecast::Outage(_) => continue,
+        };
+        groups.entry(id).or_default().push(workload);
+    }
+    let findings = groups.into_iter().map(|(id, group)| {
+        let (who, has, it) = match group.as_slice() {
+            [one] => (one.name.to_string(), "has", "it"),
+            _ => (plural(group.len(), "workload"), "have", "each"),
+        };
+        let evidence: String = match (id, settings.options.on_outage) {
+            ("all-replicas", OnOutage::Allow) => {
+                format!("this run evicts all Ready replicas of {who}, without waiting for a replacement")
+            }
+            ("all-replicas", _) => {
+                format!("this run evicts all Ready replicas of {who}, and the last one waits for a Ready replacement")
+            }
+            _ => format!("{who} {has} only one replica, so {it} is down until its replacement is Ready"),
+        };
+        let severity = if id == "system-replica" {
+            Severity::Warning
+        } else {
+            Severity::Info
+        };
+        let pods = group.iter().flat_map(|one| &one.ready).map(|pod| pod.reference());
+        Finding::new(id, severity, evidence).about(pods)
+    });
+    findings.collect()
+}
+
+impl Preview {
+    /// Brings the findings about outages up to date, and sorts all findings.
+    pub fn judge_outages(&mut self, settings: &Settings) {
+        self.findings.retain(|finding| !self.outages.findings.contains(finding));
+        self.outages.findings = self.outages.by_cause(&settings.options);
+        self.findings.splice(0..0, self.outages.findings.iter().cloned());
+        // A lock of another run comes first: it matters more than everything that this run would do.
+        self.findings
+            .sort_by_key(|finding| (Reverse(finding.severity), finding.id != "claimed"));
     }
 
-    fn unchecked(&self, facts: &Facts) -> Vec<Finding> {
+    /// What `--require-room` cannot check.
+    pub fn unchecked_room(&self, facts: &Facts) -> Vec<Finding> {
         let unread = facts.nodes.unknown().or(facts.elsewhere.unknown());
         if let Some((verb, resource, _)) = unread {
             let text: String = format!("--require-room cannot check the room, because you cannot {verb} {resource}");
@@ -161,7 +292,7 @@ impl Preview {
         each.collect()
     }
 
-    /// The findings for a person: each cause once. Documents have all.
+    /// The findings for a person: each cause once. JSON and YAML output have all.
     pub fn shown(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| {
             let is_said = |pod: &ObjRef| self.outages.repeats.contains(&(finding.id, pod.uid.clone()));

@@ -1,6 +1,6 @@
 //! Converts the preview that the user has seen into the input of the engine.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::client::Feature;
 
@@ -9,8 +9,11 @@ use super::{
     preview::{PodPlan, Preview, left_out_of},
 };
 use crate::{
-    engine::{Plan, Target},
-    facts::{CORDONED, Facts, Pod, Uid},
+    engine::{
+        Plan, Target,
+        replicas::{Guarded, Guards},
+    },
+    facts::{CORDONED, Facts, Pod, Uid, WorkloadName},
     rules::{options::Settings, pdb::Class},
 };
 
@@ -24,6 +27,13 @@ fn existing(facts: &Facts, preview: &Preview) -> BTreeSet<Uid> {
     };
     let others = facts.pods.iter().filter(|p| !successor(p));
     others.map(|p| p.uid.clone()).collect()
+}
+
+/// The workloads whose outage the user has not accepted.
+fn guarded(settings: &Settings, preview: &Preview) -> BTreeMap<WorkloadName, Guarded> {
+    let mut workloads = preview.workloads.clone();
+    workloads.retain(|name, _| !settings.options.accepts_outage(name));
+    workloads
 }
 
 pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
@@ -71,6 +81,11 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
         before: existing(facts, preview),
         surges: preview.surges.clone(),
         lacks_surge: Feature::DeletionCost.is_missing(facts.release),
+        guards: Guards::new(
+            guarded(settings, preview),
+            facts.down_nodes(),
+            facts.now.as_millisecond(),
+        ),
         order: preview.order.clone(),
         namespaces: namespaces.into_iter().collect(),
     }

@@ -14,14 +14,15 @@ use super::{
     critical, duration,
     fence::{self, Fence},
     opt_outs, other_managers,
-    outages::Outages,
+    outages::{self, Outages},
     owners, removal,
+    replicas::{self, Forecast, Replicas},
     surge::{self, Surges},
     webhooks,
 };
 use crate::{
-    engine::{backends::Order, surge::Planned},
-    facts::{Claimed, Facts, Node, Pod, Ready, Uid},
+    engine::{backends::Order, replicas::Guarded, surge::Planned},
+    facts::{Claimed, Facts, Node, Pod, Ready, Uid, WorkloadName},
     rules::{
         filters::{self, PodVerdict},
         jobs,
@@ -82,6 +83,8 @@ pub struct Preview {
     /// Pods that leave before or after the others.
     pub order: Order,
     pub outages: Outages,
+    /// The workloads of the pods that leave.
+    pub workloads: BTreeMap<WorkloadName, Guarded>,
     /// The most severe first.
     pub findings: Vec<Finding>,
 }
@@ -90,10 +93,6 @@ impl Preview {
     /// Findings that prevent the run.
     pub fn refusals(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|f| f.severity == Severity::Refusal)
-    }
-
-    pub fn saves(&self) -> bool {
-        self.going().any(|p| p.to_save.is_some())
     }
 
     /// Pods to be evicted or deleted.
@@ -123,17 +122,27 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     let moved: Vec<&Pod> = planned.iter().copied().filter(|p| !stays(p)).collect();
     let asked_to_go: Vec<&Pod> = moved.iter().copied().filter(|p| !off(p)).collect();
     let needs = backends::needs(facts, &asked_to_go);
+    let mut fits = capacity::place(facts, &moved, &BTreeSet::new());
+    let workloads: Vec<Replicas<'_>> = replicas::forecast(facts, &moved, &fits);
     let surges = match surge::impossible(facts, options.surge) {
         Some(refusal) => Surges {
             findings: vec![refusal],
             ..Surges::default()
         },
         None if settings.verb == Verb::Delete => Surges::default(),
-        None => surge::surges(facts, &asked_to_go, options.surge, options.on_blocked),
+        None => {
+            let down = workloads
+                .iter()
+                .filter(|one| matches!(one.forecast, Forecast::Gap | Forecast::Outage(_)));
+            let last_ready: BTreeSet<&Uid> = down.flat_map(|one| &one.ready).map(|pod| &pod.uid).collect();
+            surge::surges(facts, &asked_to_go, &last_ready, options.surge, options.on_blocked)
+        }
     };
     findings.extend(surges.findings);
     let surging: BTreeSet<Uid> = surges.pods.keys().cloned().collect();
-    let mut fits = capacity::place(facts, &moved, &surging);
+    if !surging.is_empty() {
+        fits = capacity::place(facts, &moved, &surging);
+    }
     let advice = surge::Advice::new(facts, &asked_to_go, settings).without_room(&fits);
     let evicted: Vec<&Pod> = asked_to_go.into_iter().filter(|p| !surging.contains(&p.uid)).collect();
     // Without the pods of other nodes, what a budget allows cannot be calculated: only the server's responses tell.
@@ -142,10 +151,12 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         _ => budgets::Consent::default(),
     };
     consent.check_room(facts, &evicted, &fits, options.on_blocked);
-    let mut outages = Outages::new(facts, &evicted, &fits);
+    let is_surged = |one: &&Replicas<'_>| one.ready.iter().any(|pod| surging.contains(&pod.uid));
+    let not_surged: Vec<&Replicas<'_>> = workloads.iter().filter(|one| !is_surged(one)).collect();
+    let mut outages = Outages::new(facts, settings, &not_surged, &evicted, &fits);
     outages.repeats.extend(consent.repeats);
     findings.extend(consent.findings);
-    findings.extend(outages.findings(&moved, &fits));
+    findings.extend(outages.without_room(&moved, &fits));
     let backends = backends::backends(facts, settings, &needs, &fits, &surging, &advice);
     findings.extend(backends.findings);
     findings.extend(backends::down(facts, &moved));
@@ -153,6 +164,12 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     findings.extend(other_managers::other_managers(facts));
     findings.extend(webhooks::eviction_webhooks(facts, &planned));
     findings.extend(critical::critical(facts, &planned, &(&surging | &backends.order.all)));
+    findings.extend(outages::interruptions(
+        facts,
+        settings,
+        &not_surged,
+        &backends.order.all,
+    ));
     findings.extend(owners::orphans(facts, &planned));
     findings.extend(jobs::findings(&moved, &rules.losses, rules.allowed.force));
     if options.delete {
@@ -205,6 +222,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         fences: fences.planned,
         order: backends.order,
         outages,
+        workloads: workloads.iter().map(|one| (one.name.clone(), one.guarded())).collect(),
         findings,
     }
 }

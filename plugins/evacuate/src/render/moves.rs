@@ -126,6 +126,8 @@ mod tests {
                 name: owner.into(),
                 uid: owner.into(),
             }),
+            workload: None,
+            tolerates_cordon: false,
             finished: false,
             verb: None,
             at: 0,

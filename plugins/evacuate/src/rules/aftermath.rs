@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{report::Finding, ui::command_on};
 
-use crate::facts::{Budget, Owner, Pod, Uid, Workload, Workloads};
+use crate::facts::{Budget, Owner, Pod, Uid, Workload, WorkloadName, Workloads};
 
 /// A controller, and its namespace.
 pub type Placed<'a> = (&'a Owner, &'a str);
@@ -116,35 +116,34 @@ impl Aftermath {
         })
     }
 
-    /// A pod that only starts is no finding.
-    pub fn of_workloads(&self, owners: &BTreeSet<Placed<'_>>) -> Vec<Finding> {
-        let each = self
-            .pods_of(owners)
-            .into_iter()
-            .filter_map(|((owner, namespace), pods)| {
-                let title: String = format!("{} {namespace}/{}", self.top(owner).kind, self.top(owner).name);
-                let is_down: bool = !pods.iter().any(|pod| pod.ready);
-                let reason: Option<Reason> = pods
-                    .iter()
-                    .find_map(|pod| self.reason(pod, is_down))
-                    .or_else(|| Reason::of_workload(self.workloads.get(owner)?));
-                if pods.is_empty() {
-                    let silent = || Reason {
-                        text: "its controller has created none yet".to_owned(),
-                        hint: describe(&owner.kind, &owner.name, namespace),
-                    };
-                    return Some(
-                        reason
-                            .unwrap_or_else(silent)
-                            .explaining("workload-down", &format!("{title} has no pod")),
-                    );
-                }
-                Some(match is_down {
-                    false => reason?.explaining("replacement-stuck", &format!("{title} lacks a Ready pod")),
-                    true => reason?.explaining("workload-down", &format!("{title} has no Ready pod")),
-                })
+    /// Also returns the workloads that are down. A pod that only starts is no finding.
+    pub fn of_workloads(&self, owners: &BTreeSet<Placed<'_>>) -> (Vec<Finding>, Vec<WorkloadName>) {
+        let (mut findings, mut down): (Vec<Finding>, Vec<WorkloadName>) = Default::default();
+        for ((owner, namespace), pods) in self.pods_of(owners) {
+            let name = WorkloadName {
+                namespace: namespace.to_owned(),
+                kind: self.top(owner).kind.clone(),
+                name: self.top(owner).name.clone(),
+            };
+            let is_down: bool = !pods.iter().any(|pod| pod.ready);
+            let silent = || Reason {
+                text: "its controller has created none yet".to_owned(),
+                hint: describe(&owner.kind, &owner.name, namespace),
+            };
+            let reason: Option<Reason> = pods
+                .iter()
+                .find_map(|pod| self.reason(pod, is_down))
+                .or_else(|| Reason::of_workload(self.workloads.get(owner)?))
+                .or_else(|| pods.is_empty().then(silent));
+            let Some(reason) = reason else { continue };
+            findings.push(match (is_down, pods.is_empty()) {
+                (false, _) => reason.explaining("replacement-stuck", &format!("{name} lacks a Ready pod")),
+                (true, false) => reason.explaining("workload-down", &format!("{name} has no Ready pod")),
+                (true, true) => reason.explaining("workload-down", &format!("{name} has no pod")),
             });
-        each.collect()
+            down.extend(is_down.then_some(name));
+        }
+        (findings, down)
     }
 
     pub fn of_budget(&self, budget: &Budget) -> Option<Finding> {

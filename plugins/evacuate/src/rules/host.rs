@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use upkeep::{args::KubeArgs, pods::ViaArgs, ssh::SshArgs, velero::VeleroArgs};
+use upkeep::{args::KubeArgs, images::Pruning, pods::ViaArgs, ssh::SshArgs, velero::VeleroArgs};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Operation {
@@ -58,12 +58,11 @@ pub struct HostOptions {
     /// Published on the nodes. It shows a second run which cordons are its own.
     pub reason: String,
     pub is_powered_off: bool,
-    pub requires_room: bool,
     pub if_needed: bool,
     pub before_reboot: Option<String>,
     pub gate: Option<String>,
     pub control_plane: bool,
-    pub keep_images: Vec<String>,
+    pub pruning: Pruning,
     /// `--ignore-preflight-errors`.
     pub ignored: Vec<String>,
     /// The time limit of each step.

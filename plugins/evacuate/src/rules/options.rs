@@ -1,6 +1,6 @@
 //! The options of a run, resolved from the command line. No other module sees the raw arguments.
 
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
 use upkeep::{
     Error, Result,
@@ -9,6 +9,7 @@ use upkeep::{
 };
 
 use super::filters::{Allowed, Rules};
+use crate::facts::WorkloadName;
 
 /// The options of a run. The defaults are those of the command line.
 #[derive(Debug, Clone)]
@@ -30,6 +31,12 @@ pub struct Options {
     pub timeout: Option<Duration>,
     /// `--on-blocked`.
     pub on_blocked: OnBlocked,
+    /// `--allow-outage` and `--require-room`.
+    pub on_outage: OnOutage,
+    /// The workloads whose outage the user has accepted at a question.
+    pub accepted_outages: BTreeSet<WorkloadName>,
+    /// Whether a node counts as empty although pods have come back to it.
+    pub ignores_returned: bool,
     /// `--surge`.
     pub surge: SurgeMode,
     /// `--powered-off`.
@@ -81,6 +88,9 @@ impl Default for Options {
             grace: None,
             timeout: None,
             on_blocked: OnBlocked::Patient,
+            on_outage: OnOutage::Ask,
+            accepted_outages: BTreeSet::new(),
+            ignores_returned: false,
             surge: SurgeMode::Off,
             powered_off: PoweredOff::Ask,
             confirmed_off: Vec::new(),
@@ -141,6 +151,10 @@ impl Options {
         }
     }
 
+    pub(crate) fn accepts_outage(&self, workload: &WorkloadName) -> bool {
+        self.on_outage == OnOutage::Allow || self.accepted_outages.contains(workload)
+    }
+
     /// `--wait-jobs=DURATION`.
     pub fn wait_jobs_for(&self) -> Option<Duration> {
         match self.allowed.wait_jobs {
@@ -184,6 +198,19 @@ pub enum OnBlocked {
     Fail,
     /// `delete-after`: delete, bypassing the budget, after this many milliseconds without progress.
     DeleteAfter(i64),
+}
+
+/// What to do if a workload would have no Ready pod for longer than a new pod needs to start.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OnOutage {
+    /// Ask on a terminal, and refuse elsewhere.
+    Ask,
+    /// Refuse without a question.
+    Refuse,
+    /// `--require-room`: also refuse if the room cannot be read.
+    RequireRoom,
+    /// `--allow-outage`: evict, and keep no last Ready pod back.
+    Allow,
 }
 
 /// `--wait-jobs`.

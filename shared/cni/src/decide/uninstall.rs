@@ -33,6 +33,8 @@ pub struct Departure {
 pub struct InUse {
     /// The CNI that is Ready there, and connects new pods afterwards.
     pub successor: Option<String>,
+    /// The successor is only a file: no known agent and no new pod shows that it works.
+    is_unproven: bool,
     /// The input of `try_del.sh`, if the container runtime calls the plugin of this CNI to stop a pod.
     pub trial: Option<String>,
     pods: Pods,
@@ -86,6 +88,21 @@ impl Departure {
         })
     }
 
+    /// A successor that can be the leftover of an earlier CNI, and its nodes. Its failure would be an unannounced outage.
+    pub fn unproven(&self) -> Option<String> {
+        let mut nodes = self
+            .nodes
+            .iter()
+            .filter(|(_, node)| node.is_unproven && node.successor.is_some())
+            .peekable();
+        let next: String = nodes.peek()?.1.successor.clone()?;
+        let names: Vec<&String> = nodes.map(|(name, _)| name).collect();
+        Some(format!(
+            "nothing shows that {next} can take over the pods of {}",
+            list(names, NAMED)
+        ))
+    }
+
     /// A second CNI on only some nodes is probably still starting. That is no reason for an outage.
     pub fn refusal(&self) -> Option<Refusal> {
         let next = self.successors().pop_first().filter(|_| self.is_outage())?;
@@ -125,8 +142,15 @@ impl InUse {
             }
             false => Pods::Only(plan.pods.keys().cloned().collect()),
         };
+        let next: Option<&Config> = others.next();
+        let is_unknown = |config: &Config| {
+            config_owners(&context, config)
+                .iter()
+                .all(|entry| entry.role != Role::Cni)
+        };
         Self {
-            successor: others.next().and_then(|config| ready(&context, &plan.node, config)),
+            successor: next.and_then(|config| ready(&context, &plan.node, config)),
+            is_unproven: first.is_some() && next.is_some_and(is_unknown),
             trial: first.and_then(|config| trial(local, config)),
             pods,
         }

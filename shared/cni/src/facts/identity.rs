@@ -13,6 +13,8 @@ pub struct Identity {
     pub uses_service: Option<bool>,
     /// Why the node cannot connect to this Service.
     pub no_connection: Option<String>,
+    /// Whether the node has just connected to this Service.
+    pub connects: bool,
     /// When the token expires, in seconds since 1970. The token itself says so.
     pub expires: Option<i64>,
     /// What the API server answers.

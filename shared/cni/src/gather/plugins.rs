@@ -83,6 +83,7 @@ async fn read_node(host: Host, local: &mut Local, logins: &Logins<'_>, catalogue
             local.plugin_versions = answers.versions;
             for one in used.iter_mut().filter(|one| one.identity.uses_service == Some(true)) {
                 one.identity.no_connection.clone_from(&answers.no_connection);
+                one.identity.connects = answers.connects;
             }
         }
         Err(error) => {

@@ -6,17 +6,18 @@ use super::invalid;
 
 const MAGIC: u64 = 0xED0C_DAED;
 /// The size of the header of a page, of an element, and of a bucket.
-const HEADER: u64 = 16;
-const BRANCH: u64 = 1;
-const LEAF: u64 = 2;
+pub const HEADER: u64 = 16;
+pub const BRANCH: u64 = 1;
+pub const LEAF: u64 = 2;
 /// A damaged file can have a cycle, or any length of a value.
 const MOST_PAGES: usize = 256;
 const LONGEST: u64 = 64 << 10;
 
 pub struct Database<F> {
-    file: F,
-    page_size: u64,
-    root: u64,
+    pub file: F,
+    pub page_size: u64,
+    /// The position of the page that lists the buckets.
+    pub root: u64,
 }
 
 /// Positions and lengths in the file.
@@ -108,6 +109,6 @@ impl<F: Read + Seek> Database<F> {
     }
 }
 
-fn damaged() -> Error {
+pub fn damaged() -> Error {
     invalid("its database is damaged or incomplete")
 }

@@ -1,6 +1,7 @@
 //! Snapshot files: the database of a member, followed by its SHA-256.
 
 mod bolt;
+mod pages;
 mod position;
 
 use std::io::{Error, ErrorKind, Read, Result, Seek};
@@ -9,7 +10,7 @@ use ring::digest::{Context, SHA256, SHA256_OUTPUT_LEN};
 use serde::Deserialize;
 
 use self::bolt::Database;
-pub use self::position::Position;
+pub use self::{pages::check_pages, position::Position};
 use crate::{Member, StoredMember};
 
 /// Checks the SHA-256 at the end of a stream of unknown length.

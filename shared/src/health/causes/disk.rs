@@ -8,10 +8,10 @@ use crate::{
         chain::State,
         objects::{is_server_down, node_object, pod_fields},
         parts::{KUBELET, MANIFESTS},
-        steps::on_node,
+        steps::{on_node, plugin},
         system::Disk,
     },
-    images::{self, Image, Images},
+    images::{self, Image, Images, Pruning},
     installer::Bundle,
     ui::{human_bytes, quoted},
 };
@@ -89,8 +89,16 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
         .iter()
         .filter_map(|folder| own.disk(folder))
         .any(|other| other.mount == disk.mount);
-    let unused: Option<Vec<Image>> = has_images.then(|| unused_images(own, case.keep_images)).flatten();
-    let prune: Option<Repair> = unused.filter(|images| !images.is_empty()).map(Repair::PruneImages);
+    let pruning: Pruning = case.pruning.cloned().unwrap_or_default();
+    let unused: Vec<Image> = has_images
+        .then(|| unused_images(own, &pruning))
+        .flatten()
+        .unwrap_or_default();
+    let offer: String = match unused.is_empty() || pruning.is_allowed {
+        true => String::new(),
+        false => format!("{}; or ", pruning_step(own, &unused, &pruning)),
+    };
+    let prune: Option<Repair> = (pruning.is_allowed && !unused.is_empty()).then_some(Repair::PruneImages(unused));
     let usage = |flag: &str| on_node(&own.node, &format!("du -xS {flag} {mount} | sort -h | tail"));
     if needs_inodes(&disk) {
         let text: String = format!(
@@ -101,7 +109,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
             Cause::new(
                 "full-disk",
                 text,
-                format!("delete files; to find them, {}", usage("--inodes")),
+                format!("{offer}delete files; to find them, {}", usage("--inodes")),
             )
             .of_host()
             .repaired_by(prune),
@@ -116,7 +124,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
         "full-disk",
         text,
         format!(
-            "free space, or enlarge the disk; for its largest folders, {}",
+            "{offer}free space, or enlarge the disk; for its largest folders, {}",
             usage("-h")
         ),
     );
@@ -134,6 +142,25 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
     Some(largest.fold(cause.of_host().repaired_by(prune), |cause, line| cause.showing(&line)))
 }
 
+/// The command that repairs this node and may remove images.
+fn pruning_step(own: &Reading, unused: &[Image], pruning: &Pruning) -> String {
+    let allowed = Pruning {
+        is_allowed: true,
+        ..pruning.clone()
+    };
+    let (flags, node): (Vec<String>, String) = (allowed.flags(), format!("node/{}", own.node));
+    let (program, words): (&str, Vec<&str>) = match is_server_down(own) {
+        true => ("kubectl etcd-status", vec!["recover"]),
+        false => ("kubectl evacuate", vec![&node, "--repair"]),
+    };
+    let words: Vec<&str> = words.into_iter().chain(flags.iter().map(String::as_str)).collect();
+    format!(
+        "to remove {} that no pod uses now, run {}",
+        images::amount(unused),
+        plugin(program, &words)
+    )
+}
+
 impl Reading {
     /// A request would start a stopped Docker.
     pub(in crate::health) fn images(&self) -> Option<Images> {
@@ -143,7 +170,7 @@ impl Reading {
 }
 
 /// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
-pub fn unused_images(own: &Reading, keep: &[String]) -> Option<Vec<Image>> {
+pub fn unused_images(own: &Reading, pruning: &Pruning) -> Option<Vec<Image>> {
     let of_pods: Vec<(&str, &str)> = match is_server_down(own) {
         true => Vec::new(),
         false => {
@@ -154,7 +181,7 @@ pub fn unused_images(own: &Reading, keep: &[String]) -> Option<Vec<Image>> {
     };
     let mut images: Images = own
         .images()
-        .filter(|images| images.protects_pause(&[]) && !images.used.is_empty())?;
+        .filter(|images| images.protects_pause(&Pruning::default()) && !images.used.is_empty())?;
     let manifests: Vec<String> = own
         .folder(MANIFESTS)
         .map(|name| format!("{MANIFESTS}/{name}"))
@@ -168,7 +195,7 @@ pub fn unused_images(own: &Reading, keep: &[String]) -> Option<Vec<Image>> {
         .used
         .extend(of_pods.into_iter().map(|(_, value)| value.to_owned()));
     let mut unused: Vec<Image> = images.all.clone();
-    unused.retain(|image| images::kept(image, &images, keep).is_none());
+    unused.retain(|image| images::kept(image, &images, pruning).is_none());
     unused.sort_by(|one, other| one.id.cmp(&other.id));
     Some(unused)
 }

@@ -2,9 +2,11 @@
 
 use std::net::IpAddr;
 
+use ipnet::IpNet;
+
 use super::{Cause, network::unreached};
 use crate::{
-    firewall::{Block, Connection, End, Firewall, opening},
+    firewall::{Block, Connection, End, Firewall, opening, rich_rule},
     health::{Reading, case::Case, chain::State, parts::API_SERVER, steps::on_node},
 };
 
@@ -43,7 +45,7 @@ pub fn on_the_way(case: &Case<'_>, host: &str, port: u16) -> Option<Cause> {
         let blocks: Vec<Block> = node.firewall(&connection).blocks(&connection, end, interface);
         let (evidence, line): (String, String) = match blocks.first() {
             Some(block) => (block.rule.clone(), opening(&blocks)),
-            None if end == End::Server && !is_local => closed_by_manager(node, port)?,
+            None if end == End::Server && !is_local => closed_by_manager(node, port, client.map(IpNet::from))?,
             None => return None,
         };
         let text: String = format!("the firewall of node {} blocks port {port} of {host}", node.node);
@@ -73,15 +75,26 @@ impl Reading {
 }
 
 /// The evidence and the command. The rules that these programs write choose by sets and maps, so they are asked themselves.
-fn closed_by_manager(node: &Reading, port: u16) -> Option<(String, String)> {
+fn closed_by_manager(node: &Reading, port: u16, client: Option<IpNet>) -> Option<(String, String)> {
     if node.unit("firewalld")?.is_active() {
-        let add: String = format!("firewall-cmd --add-port={port}/tcp");
+        let add: String = match client {
+            Some(client) => format!(
+                "firewall-cmd {}",
+                rich_rule(&client, &format!("port port={port} protocol=tcp"))
+            ),
+            None => format!("firewall-cmd --add-port={port}/tcp"),
+        };
         let evidence: &str = "firewalld runs, and its default zone lacks that port";
         return (node.ask("firewalld", &port.to_string())? == "no")
             .then(|| (evidence.to_owned(), format!("{add} && {add} --permanent")));
     }
     let ufw: &str = node.ask("ufw", "")?;
     let evidence: &str = "ufw is active, and lacks that port";
-    (ufw.starts_with("Status: active") && !ufw.contains(&port.to_string()))
-        .then(|| (evidence.to_owned(), format!("ufw allow {port}/tcp")))
+    let from: String = client.map_or_else(|| "any".to_owned(), |client| client.to_string());
+    (ufw.starts_with("Status: active") && !ufw.contains(&port.to_string())).then(|| {
+        (
+            evidence.to_owned(),
+            format!("ufw allow proto tcp from {from} to any port {port}"),
+        )
+    })
 }

@@ -74,12 +74,25 @@ fn a_misspelt_variable_of_the_unit_is_named() {
     let variables: &str = "file /etc/systemd/system/k3s.service.env";
     let fault: Fault = server()
         .set(&journal(), "")
-        .set(variables, "1 9 600 regular file\n3S_TOKEN=HIDDEN")
+        .set(variables, "1 9 600 regular file\n3S_TOKEN=opensesame")
         .fault();
     assert!(
         fault.summary.ends_with("has 3S_TOKEN instead of K3S_TOKEN"),
         "{fault:?}"
     );
+    assert!(!format!("{fault:?}").contains("opensesame"), "{fault:?}");
+}
+
+#[test]
+fn neither_a_broken_line_nor_a_log_shows_a_secret() {
+    let question: String = journal();
+    let node: Recorded = server().set(&question, "Error: cannot use opensesame").replace(
+        SETTINGS,
+        "  - v=1\n",
+        "  - v=1\netcd-s3-secret-key: \"opensesame\n",
+    );
+    let shown: String = format!("{:?} {}", node.fault(), serde_json::to_string(&node.own).unwrap());
+    assert!(shown.contains("etcd-s3-secret-key") && !shown.contains("opensesame"));
 }
 
 #[test]

@@ -230,9 +230,16 @@ fn a_prune_keeps_the_images_that_the_user_names() {
         .set("disk /var/lib/containerd", "4096 9000000 0 500 400 rw /var")
         .set("url https://10.77.0.11:6443/livez", "\n000\n7")
         .set("images ", &answer);
+    let unasked = Diagnosis::of(&node.own, &[], &View::default()).fault.unwrap();
+    assert_eq!(unasked.repair, None);
+    assert!(unasked.hint.contains("recover --prune-images"), "{}", unasked.hint);
     for (patterns, wanted) in [(&[][..], &["mine", "old"][..]), (&["mine".to_owned()], &["old"])] {
         let view = View {
-            keep_images: patterns.to_vec(),
+            pruning: crate::images::Pruning {
+                is_allowed: true,
+                patterns: patterns.to_vec(),
+                ..Default::default()
+            },
             ..View::default()
         };
         let repair: Option<Repair> = Diagnosis::of(&node.own, &[], &view).fault.unwrap().repair;

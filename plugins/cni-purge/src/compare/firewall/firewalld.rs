@@ -42,9 +42,36 @@ fn zone_of_uplink<'a>(node: &Node<'_>, zones: &[(&'a str, &'a str)]) -> Option<(
     by_interface.or(by_default).copied()
 }
 
+/// The port or the protocol of a rich rule like those that the hint adds. `None`: the line has another form.
+fn admitted(line: &str) -> Option<&str> {
+    match line.trim().split('"').collect::<Vec<&str>>()[..] {
+        [
+            "rule family=",
+            _,
+            " source address=",
+            _,
+            " port port=",
+            port,
+            " protocol=",
+            _,
+            " accept",
+        ] => Some(port),
+        [
+            "rule family=",
+            _,
+            " source address=",
+            _,
+            " protocol value=",
+            protocol,
+            " accept",
+        ] => Some(protocol),
+        _ => None,
+    }
+}
+
 fn has_accepting_rule(zone: &str) -> bool {
     zone.lines()
-        .any(|line| line.trim().starts_with("rule ") && line.contains(" accept"))
+        .any(|line| line.trim().starts_with("rule ") && line.contains(" accept") && admitted(line).is_none())
 }
 
 /// Such a rule can allow anything.
@@ -73,6 +100,7 @@ pub(super) fn verdict(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> 
         ports: ["ports:", "services:", "protocols:"]
             .into_iter()
             .flat_map(|key| field(zone, key))
+            .chain(zone.lines().filter_map(admitted))
             .collect(),
         forwarded: if has_pod_interfaces {
             traffic.pod_cidrs.clone()
@@ -82,9 +110,14 @@ pub(super) fn verdict(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> 
         sources,
     };
     let (problem, missing) = allowed.lacks(scene, node, traffic, &format!("firewalld (zone {name})"))?;
-    let ports = missing.needs.iter().map(|need| match need {
-        Need::Ipip => format!("--zone={name} --add-protocol=4"),
-        Need::Port(protocol, port, _) => format!("--zone={name} --add-port={port}/{protocol}"),
+    let senders: Vec<IpNet> = super::senders(scene, node);
+    let ports = missing.needs.iter().flat_map(|need| {
+        let what: String = match need {
+            Need::Ipip => "protocol value=4".to_owned(),
+            Need::Port(protocol, port, _) => format!("port port={port} protocol={protocol}"),
+        };
+        let each = senders.iter();
+        each.map(move |sender| format!("--zone={name} {}", upkeep::firewall::rich_rule(sender, &what)))
     });
     let all = ports.chain(
         missing

@@ -30,6 +30,7 @@ fn saved(table: &Table) -> String {
 
 fn firewall(scene: &Scene<'_>, node: &Node<'_>) -> Firewall {
     let mut firewall = Firewall::default();
+    firewall.senders = super::senders(scene, node);
     for table in node.local.tables.iter().filter(|table| !table.is_incompatible) {
         let id: String = table.id.to_string();
         firewall.add_iptables(id.split(' ').next().unwrap_or_default(), &saved(table));

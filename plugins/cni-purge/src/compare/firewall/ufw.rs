@@ -3,7 +3,7 @@
 use ipnet::{IpNet, Ipv4Net};
 use upkeep::health::methods::on_node;
 
-use super::{Allowed, Node, Scene, Verdict, uplink};
+use super::{Allowed, Node, Scene, Verdict, senders, uplink};
 use crate::traffic::{Need, Traffic, network};
 
 /// Flannel and Calico accept what they forward before the policy of ufw counts.
@@ -33,9 +33,14 @@ pub(super) fn verdict(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> 
         }
     }
     let (problem, missing) = allowed.lacks(scene, node, traffic, "ufw")?;
-    let lines = missing.needs.iter().filter_map(|need| match need {
+    let senders: Vec<IpNet> = senders(scene, node);
+    let ports = missing.needs.iter().filter_map(|need| match need {
         Need::Ipip => None,
-        Need::Port(protocol, port, _) => Some(format!("ufw allow {port}/{protocol}")),
+        Need::Port(protocol, port, _) => Some((protocol, port)),
+    });
+    let lines = ports.flat_map(|(protocol, port)| {
+        let each = senders.iter();
+        each.map(move |sender| format!("ufw allow proto {protocol} from {sender} to any port {port}"))
     });
     let problem = problem.hint(on_node(node.name, &Vec::from_iter(lines).join(" && ")));
     Some(Verdict { problem, missing })

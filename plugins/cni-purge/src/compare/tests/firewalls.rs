@@ -86,7 +86,10 @@ fn calico_accepts_its_vxlan_before_ufw_in_the_same_table() {
     let mut case = Case::ufw("");
     assert_only(&case.after(Topic::LostPackets), None);
     case.local.tables = vec![table("filter", ":ufw-user-input -")];
-    assert_only(&case.after(Topic::LostPackets), Some("'ufw allow 4789/udp'"));
+    assert_only(
+        &case.after(Topic::LostPackets),
+        Some("'ufw allow proto udp from 10.0.0.2/32 to any port 4789'"),
+    );
 }
 
 #[test]
@@ -94,10 +97,13 @@ fn a_closed_port_of_typha_explains_an_agent_on_another_node() {
     let closed = |case: Case| case.with_typha("n1").after(Topic::Agent);
     assert_only(
         &closed(Case::ufw("")),
-        Some("TCP port 5474 (Typha); on node n1, as root: 'ufw allow 5474/tcp'"),
+        Some("TCP port 5474 (Typha); on node n1, as root: 'ufw allow proto tcp from 10.0.0.2/32 to any port 5474'"),
     );
     assert_only(&closed(Case::ufw("5474/tcp  ALLOW IN  Anywhere")), None);
-    assert_only(&closed(Case::firewalld("4789/udp")), Some("--add-port=5474/tcp"));
+    assert_only(
+        &closed(Case::firewalld("4789/udp")),
+        Some("address=10.0.0.2/32 port port=5474 protocol=tcp accept"),
+    );
     assert_only(&closed(Case::firewalld("5474/tcp")), None);
     let mut case = Case::new(HostFacts::default());
     case.local.tables = vec![table(
@@ -111,7 +117,10 @@ fn a_closed_port_of_typha_explains_an_agent_on_another_node() {
 fn the_port_of_typha_is_only_opened_along_with_others_where_it_does_not_run() {
     let closed = |ports: &str| Case::firewalld(ports).with_typha("n2").after(Topic::LostPackets);
     assert_only(&closed("4789/udp"), None);
-    assert_only(&closed(""), Some("--add-port=5474/tcp"));
+    assert_only(
+        &closed(""),
+        Some("address=10.0.0.2/32 port port=5474 protocol=tcp accept"),
+    );
 }
 
 #[test]

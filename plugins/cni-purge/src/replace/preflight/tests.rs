@@ -83,7 +83,11 @@ fn each_obstacle_is_named_and_few_can_be_ignored() {
         ("pool:10.0.0.0/16 block:192.168.0.1/32", "", ""),
         ("cni:flannel block:192.168.0.1/32", "", "will enforce"),
     ] {
-        let found: Vec<Refusal> = with_facts(words, |facts| facts.refusals(&[ignored.to_owned()]));
+        let flags = RemovalArgs {
+            ignore_preflight_errors: vec![ignored.to_owned()],
+            ..RemovalArgs::default()
+        };
+        let found: Vec<Refusal> = with_facts(words, |facts| facts.refusals(&flags));
         assert_eq!(found.len(), usize::from(!wanted.is_empty()), "{words}: {found:?}");
         assert!(
             found.iter().all(|refusal| refusal.reason.contains(wanted)),

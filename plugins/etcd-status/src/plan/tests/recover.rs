@@ -15,6 +15,7 @@ pub fn changed(words: &str) -> Cluster {
     let mut manifest = Manifest {
         path: "/etc/kubernetes/manifests/etcd.yaml".to_owned(),
         command: vec![format!("--initial-advertise-peer-urls={}", url(3))],
+        modified: cluster.now.as_second() - 3_600,
         ..Manifest::default()
     };
     let mut local = Local {
@@ -38,6 +39,7 @@ pub fn changed(words: &str) -> Cluster {
             "inactive" | "failed" => local.kubelet = word.to_owned(),
             "restoring" => local.restore = Some(Default::default()),
             "unstarted" => cluster.members[2].member.name.clear(),
+            "joining" => manifest.modified = cluster.now.as_second(),
             "removed" => cluster.members.truncate(2),
             "lost" => (cluster.is_lost, cluster.members[1].life) = (true, Life::Failed),
             "corrupt" => cluster.alarms = [Alarm::Corrupt].into(),
@@ -76,7 +78,8 @@ fn each_state_has_its_repair() {
         ("swap", "[swap-off start-kubelet wait test-write]"),
         ("full-swap failed", "[wait]"),
         ("docker failed", "[start-runtime start-kubelet wait test-write]"),
-        ("unstarted", "[remove test-write]"),
+        ("unstarted", "[wait remove test-write]"),
+        ("unstarted joining", "[]"),
         ("outdated", "[]"),
         ("moved forced", "[]"),
         ("moved no-data", "[]"),

@@ -9,6 +9,7 @@ impl World {
     /// Lets one pod go, as the API server would.
     fn perform(&mut self, uid: &str, at_once: bool, counted: bool) -> Reply {
         if at_once && let Some(gone) = self.pods.remove(uid) {
+            self.replace(&gone.pod);
             self.tell(&gone.pod.node.clone(), Change::Gone(gone.pod));
             return Reply::Accepted;
         }
@@ -25,10 +26,12 @@ impl World {
             self.budgets[b].allowed -= 1;
             self.budgets[b].changed = true;
         }
+        let before = sim.pod.clone();
         sim.pod.deletion = Some(k8s_openapi::jiff::Timestamp::from_millisecond(self.now + 30_000).unwrap());
         let pod = sim.pod.clone();
         self.tell(&pod.node.clone(), Change::Applied(pod));
         self.evicted_from(uid);
+        self.replace(&before);
         Reply::Accepted
     }
 

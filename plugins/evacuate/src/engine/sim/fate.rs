@@ -12,7 +12,7 @@ impl World {
         if self.keep_prompt()? {
             return Ok(());
         }
-        match self.roll(20) {
+        match self.roll(23) {
             0..=5 => self.answer_one(true),
             6..=10 => self.deliver_one(),
             11..=12 => {
@@ -46,6 +46,7 @@ impl World {
             }
             19 if !self.off.is_empty() && self.one_in(8) => self.comes_back(),
             19 if self.surged.is_some() => self.surge_moves(),
+            20.. => self.replicas_move(),
             _ => self.answer_one(false),
         }
     }
@@ -63,6 +64,9 @@ impl World {
         }
         if self.news.values().any(|q| !q.is_empty()) {
             return self.deliver_one();
+        }
+        if self.replicated.has_news() || self.start_replacement() {
+            return self.deliver_elsewhere();
         }
         if let Some(i) = self.budgets.iter().position(|b| b.changed) {
             self.budgets[i].changed = false;

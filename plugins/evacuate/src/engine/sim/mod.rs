@@ -7,6 +7,7 @@
 mod answers;
 mod fate;
 mod off;
+mod replicated;
 mod rules;
 mod shape;
 mod surged;
@@ -29,7 +30,7 @@ fn shapes() -> impl Strategy<Value = Shape> {
         0..9_usize,
         0..3_usize,
         (0..4_u8, 0..6_u8, prop_oneof![2 => Just(0_usize), 1 => 1..3_usize]),
-        any::<(bool, bool, bool, bool, bool, bool)>(),
+        any::<(bool, bool, bool, bool, bool, bool, bool)>(),
         prop_oneof![Just(None), (1_000..60_000_i64).prop_map(Some)],
     )
         .prop_map(
@@ -47,6 +48,7 @@ fn shapes() -> impl Strategy<Value = Shape> {
                 uncordon: flags.3,
                 delete: flags.4,
                 together: flags.5,
+                replacements_start: flags.6,
                 deadline,
             },
         )
@@ -97,6 +99,7 @@ fn one_request_at_a_time_for_a_pod() {
         uncordon: false,
         delete: false,
         together: false,
+        replacements_start: true,
         deadline: None,
     };
     World::new(shape).run().unwrap();

@@ -83,9 +83,11 @@ impl World {
             .collect();
         for uid in here {
             let sim = self.pods.get_mut(&uid).unwrap();
+            let before = sim.pod.clone();
             sim.pod.deletion = Some(deletion);
             let pod = sim.pod.clone();
             self.tell(&pod.node.clone(), Change::Applied(pod));
+            self.replace(&before);
         }
     }
 

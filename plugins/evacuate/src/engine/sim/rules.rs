@@ -38,6 +38,10 @@ impl World {
                     self.open.push(Open { call: 0, command });
                     continue;
                 }
+                Command::WatchElsewhere { .. } => {
+                    self.list_namespace();
+                    continue;
+                }
                 Command::Unwatch { node } => {
                     self.news.remove(node);
                     continue;

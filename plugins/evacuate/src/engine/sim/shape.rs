@@ -35,6 +35,8 @@ pub struct Shape {
     pub delete: bool,
     /// Some events arrive together.
     pub together: bool,
+    /// Whether new pods become Ready.
+    pub replacements_start: bool,
     pub deadline: Option<Millis>,
 }
 

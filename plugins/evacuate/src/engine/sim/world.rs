@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::{
     off::Off,
+    replicated::{self, Replicated},
     rules::fail,
     shape::Shape,
     surged::{HOME, Surged},
@@ -68,6 +69,7 @@ pub struct World {
     pub last_list: BTreeMap<String, usize>,
     pub off: BTreeMap<String, Off>,
     pub surged: Option<Surged>,
+    pub replicated: Replicated,
     /// Nodes that were removed.
     pub removed: BTreeSet<String>,
     pub finished: Option<Outcome>,
@@ -100,6 +102,7 @@ impl World {
             last_list: BTreeMap::new(),
             off: shape.off(),
             surged: None,
+            replicated: Replicated::default(),
             removed: BTreeSet::new(),
             finished: None,
             interrupted: false,
@@ -146,6 +149,11 @@ impl World {
                 json!([{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "ds", "uid": "ds", "controller": true}]),
                 false,
             ),
+            // A pod that comes late is no replica, because preflight may have seen none.
+            5..=9 if self.steps == 0 => (
+                json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": replicated::OWNER, "uid": "app", "controller": true}]),
+                true,
+            ),
             _ => (
                 json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rs", "uid": "rs", "controller": true}]),
                 true,
@@ -172,6 +180,7 @@ impl World {
     }
 
     pub fn tell(&mut self, node: &str, change: Change<Pod>) {
+        self.replicated.tell(change.clone());
         if let Some(queue) = self.news.get_mut(node) {
             queue.push_back(change);
         }
@@ -189,6 +198,8 @@ impl World {
             targets: targets.collect(),
             budgets: Some(self.budget_list()),
             surges: self.surged.iter().map(Surged::planned).collect(),
+            before: self.pods.keys().cloned().collect(),
+            guards: self.guards(),
             ..Plan::default()
         }
     }
@@ -227,6 +238,7 @@ impl World {
             } else {
                 self.fair()?
             }
+            self.check_ready_replica()?;
         }
         self.check_end()
     }

@@ -174,6 +174,8 @@ pub struct Pod {
     pub priority: i32,
     /// Whether it is the mirror pod of a static pod.
     pub mirror: bool,
+    /// Whether `spec.restartPolicy` is Never or OnFailure.
+    pub runs_to_completion: bool,
     /// Whether it has an emptyDir, on disk or in memory.
     pub empty_dir: bool,
     pub host_path: bool,
@@ -293,6 +295,7 @@ impl From<api::Pod> for Pod {
             obstacle: obstacle::of(&status),
             grace: spec.termination_grace_period_seconds.unwrap_or(30),
             priority: spec.priority.unwrap_or(0),
+            runs_to_completion: spec.restart_policy.as_deref().is_some_and(|policy| policy != "Always"),
             empty_dir: is_unread || volumes.iter().any(|v| v.empty_dir.is_some()),
             host_path: volumes.iter().any(|v| v.host_path.is_some()),
             host_network: spec.host_network.unwrap_or(false),

@@ -48,7 +48,7 @@ impl Progress {
             (Step::RemoveMember, Reached::Start) => "is not reset, and may still be a member of etcd",
             (Step::RemoveMember, Reached::End) => "is not reset, but is no longer a member of etcd",
             (Step::Reset, Reached::Start) => "may be partly reset",
-            (Step::Reset | Step::CleanNetwork, _) => "is reset, and runs no pods",
+            (Step::Reset | Step::CleanNetwork | Step::MoveCopies, _) => "is reset, and runs no pods",
             // With `--powered-off`, no reset comes before it.
             (Step::DeleteNode, Reached::Start) => "may still be registered in the cluster",
             (Step::Join, Reached::Start) => "is reset, and has not joined the cluster",

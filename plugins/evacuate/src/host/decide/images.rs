@@ -3,7 +3,7 @@
 use serde::Serialize;
 use upkeep::{
     Result,
-    images::{Image, Images, kept},
+    images::{Image, Images, Pruning, kept},
 };
 
 use super::Case;
@@ -30,14 +30,14 @@ impl Case<'_> {
     }
 
     /// The largest first.
-    pub fn judge(&self, images: Images) -> Result<Vec<Judged>> {
+    pub fn judge(&self, images: Images, pruning: &Pruning) -> Result<Vec<Judged>> {
         let judge = |image: &Image| Judged {
             image: image.clone(),
-            kept_because: kept(image, &images, &self.options.keep_images),
+            kept_because: kept(image, &images, pruning),
             removed: false,
         };
         let mut all: Vec<Judged> = images.all.iter().map(judge).collect();
-        if !images.protects_pause(&self.options.keep_images) {
+        if !images.protects_pause(pruning) {
             return Err(self
                 .refusal("cannot determine its pause image, without which no pod starts")
                 .hint("name it with --keep-image"));

@@ -219,8 +219,9 @@ impl Case<'_> {
         );
         if !flags.is_empty() {
             let flags = flags.iter().map(|(name, value)| format!("--{name}={value}"));
+            let shown = flags.map(|flag| upkeep::conceal::conceal(&flag).text);
             next.warnings
-                .push(format!("its kubelet keeps its flags {}", list(flags, 10)));
+                .push(format!("its kubelet keeps its flags {}", list(shown, 10)));
         }
         if let kept @ [_, ..] = &self.kubelet_differences()[..] {
             next.warnings.push(format!(

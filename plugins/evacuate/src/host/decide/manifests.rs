@@ -118,7 +118,7 @@ fn compare(name: &str, old: &Value, new: &Value, is_borrowed: bool) -> Carried {
         .iter()
         .filter(|flag| !after.contains(flag) && is_kept(flag))
         .collect();
-    let mut differences: Vec<String> = added.iter().map(|flag| (*flag).clone()).collect();
+    let mut differences: Vec<String> = added.iter().map(|flag| upkeep::conceal::conceal(flag).text).collect();
     // The command of etcd depends on the member list. Its last value of a flag counts.
     let mut patch: Vec<Value> = added
         .iter()

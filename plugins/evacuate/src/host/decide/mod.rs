@@ -47,6 +47,7 @@ pub enum Step {
     RemoveMember,
     Reset,
     CleanNetwork,
+    MoveCopies,
     Join,
     AwaitJoin,
     Uncordon,
@@ -61,7 +62,12 @@ impl Step {
             Self::Reboot | Self::Shutdown | Self::RemoveMember | Self::Reset | Self::Join | Self::PruneImages => {
                 Kind::Confirmed
             }
-            Self::Save | Self::Drain | Self::BeforeReboot | Self::MoveLeader | Self::CleanNetwork => Kind::Checked,
+            Self::Save
+            | Self::Drain
+            | Self::BeforeReboot
+            | Self::MoveLeader
+            | Self::CleanNetwork
+            | Self::MoveCopies => Kind::Checked,
             Self::Snapshot | Self::AwaitBoot | Self::AwaitOff | Self::AwaitJoin => Kind::Harmless,
             Self::Uncordon | Self::Finish | Self::DeleteNode => Kind::AfterDrain,
         }

@@ -23,6 +23,11 @@ impl Case<'_> {
         }
     }
 
+    /// A user who reboots such a node asks for the outage of the API server.
+    fn is_only_control_plane(&self) -> bool {
+        self.scene.is_control_plane(self.options) && !self.scene.others.iter().any(|other| other.is_control_plane)
+    }
+
     pub(super) fn check_control_plane(&self, next: &mut Next) -> Result<()> {
         if !self.scene.is_control_plane(self.options) {
             return Ok(());
@@ -33,7 +38,7 @@ impl Case<'_> {
             .iter()
             .filter(|other| other.is_control_plane)
             .collect();
-        if others.is_empty() && self.options.operation == Operation::Reboot {
+        if self.is_only_control_plane() && self.options.operation == Operation::Reboot {
             next.spare = Some(-1);
             next.warnings
                 .push("it is the only control plane node: the API server is down until it returns".to_owned());
@@ -84,10 +89,14 @@ impl Case<'_> {
     pub(super) fn check_endpoint(&self, next: &mut Next) -> Result<()> {
         let found = self.kubeadm.clients.dependence(&self.scene.name, &self.own_addresses());
         // The warning for the only control plane node says the same.
-        match found.filter(|_| self.scene.is_control_plane(self.options) && next.spare.is_none()) {
-            Some(why) if self.options.operation == Operation::Reboot => next
-                .warnings
-                .push(format!("{why}: the API server is down for them until it returns")),
+        if self.is_only_control_plane() && self.options.operation == Operation::Reboot {
+            return Ok(());
+        }
+        match found.filter(|_| self.scene.is_control_plane(self.options)) {
+            Some(why) if self.options.operation == Operation::Reboot => {
+                let why: String = format!("{why}: the API server is down for them until it returns");
+                self.check(next, "Endpoint", why, MOVE_IT)?;
+            }
             Some(why) => return Err(self.refusal(why).hint(MOVE_IT)),
             None => self.check_held(next)?,
         }
@@ -99,10 +108,10 @@ impl Case<'_> {
         let moves_when_off: bool = held.keeper.is_some() || !self.other_manifests().is_empty();
         match self.options.operation {
             Operation::Reboot | Operation::Shutdown if moves_when_off => {}
-            Operation::Reboot => next.warnings.push(format!(
-                "{}: the API server is down until that address returns",
-                held.evidence()
-            )),
+            Operation::Reboot => {
+                let why: String = format!("{}: the API server is down until that address returns", held.evidence());
+                self.check(next, "Endpoint", why, &held.hint())?;
+            }
             // The run stops those pods first, and checks that the address moves.
             Operation::Reset | Operation::Rejoin if !self.other_manifests().is_empty() => {}
             Operation::Reset | Operation::Rejoin if held.is_balanced => {}
@@ -162,8 +171,10 @@ impl Case<'_> {
         let need = voters / 2 + 1;
         next.spare.get_or_insert(up.len() as isize - need as isize);
         if up.len() < need && down.is_empty() && operation == Operation::Reboot {
-            next.warnings
-                .push("etcd has fewer than three voters: it has no quorum until this node returns".to_owned());
+            if !self.is_only_control_plane() {
+                let why: &str = "etcd has fewer than three voters: it has no quorum until this node returns";
+                self.check(next, "Quorum", why.to_owned(), "first add a third control plane node")?;
+            }
         } else if up.len() < need {
             let error = self.refusal(format!(
                 "etcd would lose its quorum: {} of {voters} voters left, {need} needed",

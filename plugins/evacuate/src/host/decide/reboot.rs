@@ -144,12 +144,12 @@ impl Case<'_> {
                 self.check(next, "Swap", why, &format!("on the node, as root: '{step}'"))?;
             }
         }
-        next.warnings.extend(dormant(machine).map(|name| {
-            format!(
-                "{name} is off, but a boot turns it on; to keep it off, on the node, as root: '{}'",
-                keep_off(name)
-            )
-        }));
+        let services: Vec<&String> = dormant(machine).collect();
+        if let Some(first) = services.first() {
+            let why: String = format!("its boot would turn on {}, which is off now", list(&services, 10));
+            let hint: String = format!("to keep it off, on the node, as root: '{}'", keep_off(first));
+            self.check(next, "Services", why, &hint)?;
+        }
         Ok(())
     }
 

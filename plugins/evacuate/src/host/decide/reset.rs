@@ -17,6 +17,21 @@ use crate::{
     rules::host::Operation,
 };
 
+/// Whether a repair, a renewal or a restore by these plugins has left this file or folder.
+fn is_own_copy(path: &str) -> bool {
+    let name: &str = path.rsplit('/').next().unwrap_or_default();
+    path.starts_with("/etc/kubernetes/kubectl-upkeep/")
+        || name.starts_with("member-before-")
+        || ["restoring", "upload.db"].contains(&name)
+}
+
+impl Machine {
+    /// They contain keys and Secrets, which must not stay on a machine that leaves the cluster.
+    pub fn own_copies(&self) -> impl Iterator<Item = &str> {
+        self.copies.iter().map(String::as_str).filter(|path| is_own_copy(path))
+    }
+}
+
 impl Case<'_> {
     pub(super) fn reset(&self) -> Result<Next> {
         let (scene, options) = (self.scene, self.options);
@@ -41,10 +56,12 @@ impl Case<'_> {
         self.check_cluster(&mut next)?;
         if joins {
             self.check_join(machine, &mut next)?;
-        } else if !machine.copies.is_empty() {
+        }
+        let foreign: Vec<&String> = machine.copies.iter().filter(|path| !is_own_copy(path)).collect();
+        if !joins && !foreign.is_empty() {
             next.warnings.push(format!(
-                "the reset keeps {}, which can contain Secrets or keys; move them elsewhere, because a later kubeadm join --control-plane needs an empty {}",
-                list(&machine.copies, 5),
+                "the reset keeps {}, which others have put there; a later kubeadm join --control-plane needs an empty {}",
+                list(foreign, 5),
                 machine.etcd_folder
             ));
         }
@@ -66,6 +83,7 @@ impl Case<'_> {
             (Step::RemoveMember, has_member),
             (Step::Reset, has_traces),
             (Step::CleanNetwork, true),
+            (Step::MoveCopies, !joins && machine.own_copies().next().is_some()),
             (Step::Join, joins),
             (Step::AwaitJoin, joins),
             (Step::Uncordon, joins && has_node),
@@ -175,7 +193,13 @@ impl Case<'_> {
             _ => return Ok(()),
         };
         let installer: &Installer = machine.installer();
-        installer.hint(jobs, &self.scene.name).map_or(Ok(()), |hint| {
+        let is_server: bool = machine.has_etcd_service || self.scene.is_control_plane(self.options);
+        let jobs: Vec<Job> = is_server
+            .then_some(Job::Demote)
+            .into_iter()
+            .chain(jobs.iter().copied())
+            .collect();
+        installer.hint(&jobs, &self.scene.name).map_or(Ok(()), |hint| {
             Err(self
                 .refusal(format!("{} has set it up, and {why}", installer.name))
                 .hint(hint)

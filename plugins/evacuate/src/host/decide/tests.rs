@@ -122,16 +122,40 @@ fn a_single_control_plane_node_can_only_reboot() {
 }
 
 #[test]
-fn a_reset_names_the_copies_that_it_keeps() {
-    let mut scene: Scene = scene(3);
-    let warnings = |scene: &Scene| {
-        decide(scene, &kubeadm(), Operation::Reset, |case| {
-            case.next().unwrap().warnings.concat()
-        })
+fn a_reboot_that_takes_more_down_than_the_node_is_refused() {
+    let refusal = |scene: &Scene, kubeadm: &Kubeadm| {
+        let error = decide(scene, kubeadm, Operation::Reboot, |case| case.next().unwrap_err());
+        assert_eq!(error.exit(), upkeep::Exit::Refused);
+        format!("{error} {}", error.hints().concat())
     };
-    assert!(!warnings(&scene).contains("keeps"));
-    machine(&mut scene).copies = vec!["/data/etcd/member-before-1".to_owned()];
-    assert!(warnings(&scene).contains("the reset keeps /data/etcd/member-before-1,"));
+    assert!(refusal(&scene(2), &kubeadm()).contains("--ignore-preflight-errors=Quorum"));
+    for name in ["firewalld.service", crate::host::facts::ENFORCING] {
+        let mut scene: Scene = scene(3);
+        machine(&mut scene).dormant.insert(name.to_owned());
+        assert!(refusal(&scene, &kubeadm()).contains(&format!("its boot would turn on {name}")));
+    }
+}
+
+#[test]
+fn a_reset_moves_our_copies_and_names_the_files_of_others() {
+    let mut scene: Scene = scene(3);
+    let next = |scene: &Scene| decide(scene, &kubeadm(), Operation::Reset, |case| case.next().unwrap());
+    assert!(!next(&scene).steps.contains(&Step::MoveCopies));
+    machine(&mut scene).copies = [
+        "/data/etcd/member-before-1",
+        "/etc/kubernetes/kubectl-upkeep/admin.conf.1",
+        "/data/etcd/mine.db",
+    ]
+    .map(str::to_owned)
+    .into();
+    assert!(next(&scene).steps.contains(&Step::MoveCopies));
+    assert!(
+        next(&scene)
+            .warnings
+            .concat()
+            .contains("the reset keeps /data/etcd/mine.db,")
+    );
+    assert_eq!(machine(&mut scene).own_copies().count(), 2);
 }
 
 #[test]
@@ -313,7 +337,7 @@ fn images_are_found_by_each_form_of_their_name() {
 #[test]
 fn an_unknown_pause_image_stops_the_prune() {
     let error = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| {
-        case.judge(Images::default())
+        case.judge(Images::default(), &upkeep::images::Pruning::default())
     })
     .unwrap_err();
     assert_eq!(error.hints(), ["name it with --keep-image"]);
@@ -351,7 +375,9 @@ fn a_digest_proves_no_pull_in_the_containerd_store_of_docker() {
         images.all = vec![image];
         images.pause = vec!["pause".to_owned()];
         images.hides_origin = hides_origin;
-        let judged = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| case.judge(images));
+        let judged = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| {
+            case.judge(images, &upkeep::images::Pruning::default())
+        });
         assert_eq!(judged.unwrap()[0].kept_because, wanted);
     }
 }

@@ -73,6 +73,21 @@ reset() { # socket, and the folder of etcd or nothing
 	[ -z "$2" ] || rm -rf --one-file-system "$2/member"
 }
 
+copies=/var/lib/kubectl-upkeep.copies.tar.gz
+
+pack_copies() { # paths
+	umask 077
+	tar -czf $copies -- "$@" 2>"$work/log" || { rm -f $copies && fail "$(tail -n 2 "$work/log")"; }
+}
+
+read_copies() { # the number of a part of 12 MiB
+	dd if=$copies bs=1048576 skip=$(($1 * 12)) count=12 2>"$work/log" || fail "$(cat "$work/log")"
+}
+
+delete_copies() { # paths
+	rm -rf --one-file-system -- $copies "$@"
+}
+
 # kubeadm writes the configuration of the kubelet and starts it in one phase. So systemd restores the files between the two.
 keep_kubelet_files() { # a file to leave out; data: the archive
 	cat >"$work/kubelet.tar.gz"

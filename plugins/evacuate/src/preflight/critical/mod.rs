@@ -1,25 +1,22 @@
-//! What the user would miss: last replicas, data that stays on the node, pods that return or never leave.
+//! What the user would miss: cluster DNS, data that stays on the node, pods that return or never leave.
 
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use upkeep::{
-    report::{Finding, Seen, Severity},
+    report::{Finding, Severity},
     ui::command,
 };
 
 use super::owners;
-use crate::{
-    facts::{
-        Facts, Owner, Pod, Uid,
-        finalizers::{JOB_TRACKING, with_removers},
-    },
-    rules::{jobs::is_job, named},
+use crate::facts::{
+    Facts, Owner, Pod, Uid,
+    finalizers::{JOB_TRACKING, with_removers},
 };
 
-/// So many workloads are named; the rest is counted.
+/// So many finalizers are named; the rest is counted.
 const NAMED: usize = 5;
 
 /// Labels of cluster DNS: `k8s-app` of kube-dns and CoreDNS as kubeadm and the clouds install it, and the name that the
@@ -35,7 +32,6 @@ pub fn critical(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> Vec
     // Whether a pod is the last one is known only if the pods of other nodes were read.
     if facts.elsewhere.known().is_some() {
         found.extend(dns(facts, &missed));
-        found.extend(replicas(facts, &missed));
     }
     found.extend(finalizers(planned));
     found.extend(warning(
@@ -108,77 +104,6 @@ fn dns(facts: &Facts, planned: &[&Pod]) -> Option<Finding> {
     };
     let hint = "scale it up first, so that a replica runs on another node";
     finding("dns-down", Severity::Warning, &going, evidence, hint)
-}
-
-/// A workload with those of its Ready pods that leave.
-type Workload<'a> = (String, Vec<&'a Pod>);
-
-/// Controllers that lose every Ready pod. Single replicas are common, so one finding covers them all, and only those in
-/// `kube-system` are a warning. Several replicas under a budget are left out: the budget keeps some of them available.
-fn replicas(facts: &Facts, planned: &[&Pod]) -> Vec<Finding> {
-    let serves = |pod: &&Pod| pod.ready && pod.is_living() && !is_dns(pod);
-    let mut ready: BTreeMap<&str, usize> = BTreeMap::new();
-    for owner in facts.pods.iter().filter(serves).filter_map(|p| p.owner.as_ref()) {
-        *ready.entry(&owner.uid).or_default() += 1;
-    }
-    let mut going: BTreeMap<&str, Workload> = BTreeMap::new();
-    for pod in planned.iter().copied().filter(|p| serves(p) && !p.mirror) {
-        let lasting = |owner: &&Owner| !owner.is_daemon_set() && !is_job(owner);
-        if let Some(owner) = pod.owner.as_ref().filter(lasting) {
-            let group = going.entry(&owner.uid);
-            group.or_insert_with(|| (workload(pod, owner), Vec::new())).1.push(pod);
-        }
-    }
-    going.retain(|uid, (_, pods)| ready.get(uid) == Some(&pods.len()));
-    let (mut many, single): (Vec<Workload>, Vec<_>) = going.into_values().partition(|(_, pods)| pods.len() > 1);
-    let has_budget = |pod: &&Pod| facts.budgets_of(pod).next().is_some();
-    many.retain(|(_, pods)| !pods.iter().all(has_budget));
-    let in_system = |(_, pods): &Workload| pods[0].namespace == "kube-system";
-    let (system, single): (Vec<Workload>, Vec<_>) = single.into_iter().partition(in_system);
-    let evidence = match many.as_slice() {
-        [(name, pods)] => format!("this run evicts all {} Ready replicas of {name}", pods.len()),
-        _ => {
-            let names = many.iter().map(|(name, pods)| format!("{name} ({})", pods.len()));
-            format!("this run evicts all Ready replicas of {}", workloads(names.collect()))
-        }
-    };
-    let hint = match facts.budgets {
-        Seen::Known(_) => "they have no budget, so all can be down together; add a budget, or spread them over nodes",
-        Seen::Unknown { .. } => "all of them can be down together; spread them over nodes",
-    };
-    let found = [
-        only("system-replica", Severity::Warning, &system),
-        finding("all-replicas", Severity::Info, &members(&many), evidence, hint),
-        only("only-replica", Severity::Info, &single),
-    ];
-    found.into_iter().flatten().collect()
-}
-
-fn only(id: &'static str, severity: Severity, groups: &[Workload]) -> Option<Finding> {
-    let names = workloads(groups.iter().map(|(name, _)| name.clone()).collect());
-    let the = if groups.len() == 1 { "the" } else { "each" };
-    let evidence = format!("the drain affects the only Ready replica of {names}");
-    let hint = format!("after the eviction, {the} workload is unavailable until its replacement is Ready");
-    finding(id, severity, &members(groups), evidence, &hint)
-}
-
-fn members<'a>(groups: &[Workload<'a>]) -> Vec<&'a Pod> {
-    groups.iter().flat_map(|(_, pods)| pods.iter().copied()).collect()
-}
-
-/// `shop/web`, or `2 workloads: shop/api, shop/web`.
-fn workloads(names: Vec<String>) -> String {
-    match names.len() {
-        1 => names.concat(),
-        count => format!("{count} workloads: {}", named(names, NAMED)),
-    }
-}
-
-/// The name of the Deployment instead of that of its ReplicaSet, which adds the hash of the template.
-fn workload(pod: &Pod, owner: &Owner) -> String {
-    let hash = pod.labels.get("pod-template-hash").map(|hash| format!("-{hash}"));
-    let name = hash.and_then(|hash| owner.name.strip_suffix(&hash));
-    format!("{}/{}", pod.namespace, name.unwrap_or(&owner.name))
 }
 
 /// Finished pods count as well: a finalizer keeps any pod object on the node.

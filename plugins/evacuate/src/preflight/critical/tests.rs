@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use serde_json::{Value, json};
+use upkeep::report::Seen;
 
 use super::*;
 use crate::{
-    facts::{Budget, Volume, Volumes},
-    rules::testkit::{facts, merge, names, node, on_targets, pod, told},
+    facts::{Volume, Volumes},
+    rules::testkit::{facts, merge, node, on_targets, pod, told},
 };
 
 /// Findings for these pods; nodes `t` and `u` are to be emptied.
@@ -54,115 +54,6 @@ fn cluster_dns() {
         last
     );
     assert_eq!(ask(vec![dns("p", "t")])[0].severity, Severity::Warning);
-}
-
-#[test]
-fn all_replicas_of_a_workload() {
-    let web = |name: &str, node: &str| {
-        pod(
-            name,
-            node,
-            "web-5d4f",
-            json!({"metadata": {"labels": {"pod-template-hash": "5d4f"}}}),
-        )
-    };
-    let all = [("all-replicas", "this run evicts all 2 Ready replicas of default/web")];
-    assert_eq!(told(&ask(vec![web("p", "t"), web("q", "u")])), all);
-    assert_eq!(told(&ask(vec![web("p", "t"), web("q", "u"), web("r", "a")])), []);
-    assert_eq!(
-        told(&ask(vec![
-            web("p", "t"),
-            web("q", "u"),
-            pod("r", "a", "web-5d4f", unready())
-        ])),
-        all
-    );
-    let api = |name: &str| pod(name, "t", "api", json!({}));
-    assert_eq!(
-        told(&ask(vec![web("p", "t"), web("q", "u"), api("r"), api("s"), api("v")])),
-        [(
-            "all-replicas",
-            "this run evicts all Ready replicas of 2 workloads: default/api (3), default/web (2)"
-        )]
-    );
-}
-
-#[test]
-fn all_replicas_under_a_budget_go_one_after_the_other() {
-    let budget = |selector: Value| {
-        let object = json!({
-            "metadata": {"namespace": "default", "name": "web", "uid": "b", "generation": 1},
-            "spec": {"maxUnavailable": 1, "selector": {"matchLabels": selector}},
-            "status": {"observedGeneration": 1, "disruptionsAllowed": 1, "currentHealthy": 2, "desiredHealthy": 1},
-        });
-        Budget::from(serde_json::from_value::<PodDisruptionBudget>(object).unwrap())
-    };
-    let web = |name: &str| {
-        pod(
-            name,
-            "t",
-            "web",
-            json!({"metadata": {"labels": {"app": "web", "pod": name}}}),
-        )
-    };
-    let asked = |selector: Value| {
-        let mut facts = facts(1, vec![node("t", json!({}))], vec![web("p"), web("q")]);
-        facts.budgets = Seen::Known(vec![budget(selector)]);
-        critical(&facts, &on_targets(&facts), &BTreeSet::new())
-    };
-    assert_eq!(told(&asked(json!({"app": "web"}))), []);
-    // One that protects only some of them does not count.
-    let found = asked(json!({"pod": "p"}));
-    assert_eq!(
-        told(&found),
-        [("all-replicas", "this run evicts all 2 Ready replicas of default/web")]
-    );
-    assert!(found[0].hint.as_deref().unwrap().contains("have no budget"));
-}
-
-#[test]
-fn the_only_replica() {
-    let system = json!({"metadata": {"namespace": "kube-system"}});
-    let found = ask(vec![pod("p", "t", "web", json!({})), pod("q", "t", "metrics", system)]);
-    assert_eq!(
-        told(&found),
-        [
-            (
-                "system-replica",
-                "the drain affects the only Ready replica of kube-system/metrics"
-            ),
-            (
-                "only-replica",
-                "the drain affects the only Ready replica of default/web"
-            ),
-        ]
-    );
-    assert_eq!(
-        found.iter().map(|f| f.severity).collect::<Vec<_>>(),
-        [Severity::Warning, Severity::Info]
-    );
-    let seven: Vec<Pod> = (0..7)
-        .map(|i| pod(&format!("p{i}"), "t", &format!("o{i}"), json!({})))
-        .collect();
-    let found = ask(seven);
-    assert_eq!(
-        told(&found),
-        [(
-            "only-replica",
-            "the drain affects the only Ready replica of 7 workloads: default/o0, default/o1, default/o2, default/o3, default/o4, 2 more"
-        )]
-    );
-    assert_eq!(names(&found[0]).len(), 7);
-    let job = json!({"metadata": {"ownerReferences":
-        [{"apiVersion": "batch/v1", "kind": "Job", "name": "j", "uid": "j", "controller": true}]}});
-    assert_eq!(
-        told(&ask(vec![
-            pod("p", "t", "", job),
-            pod("q", "t", "", json!({})),
-            pod("r", "t", "web", unready())
-        ])),
-        []
-    );
 }
 
 #[test]

@@ -30,9 +30,30 @@ pub fn removal(facts: &Facts, going: &[&Pod], off: &BTreeSet<&str>) -> Vec<Findi
         findings.extend(attached(facts, node, going, off));
         findings.extend(local_volumes(facts, node));
         findings.extend(alive(node));
+        findings.extend(cut_off(facts, node).filter(|_| !off.contains(node.name.as_str())));
         findings.extend(finalizers(node));
     }
     findings
+}
+
+/// Without its Node, Felix no longer knows the address of the machine, and its eBPF programs drop the traffic, even SSH.
+fn cut_off(facts: &Facts, node: &Node) -> Option<Finding> {
+    let name: &str = &node.name;
+    let evidence: String = match &facts.ebpf_nodes {
+        Seen::Known(nodes) if !nodes.contains(name) => return None,
+        Seen::Known(_) => {
+            format!("Calico runs in its eBPF mode on node/{name}, so the deletion can cut its machine off")
+        }
+        Seen::Unknown { verb, resource, .. } => format!(
+            "cannot tell whether the deletion of node/{name} cuts its machine off, as with Calico's eBPF mode: you cannot {verb} {resource}"
+        ),
+    };
+    let hint: &str = "use --reset instead, or power the machine off and re-run with --powered-off";
+    Some(
+        Finding::refusal("calico-ebpf", evidence)
+            .about([node.reference()])
+            .hint(hint),
+    )
 }
 
 /// The unit of k3s or RKE2 that runs its kubelet.

@@ -1,6 +1,6 @@
 //! Whether a hint may name `--surge`: the rules of a surge answer that, for a run with the flag.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{impossible, surges};
 use crate::{
@@ -26,7 +26,7 @@ impl Advice {
             settings.options.surge == SurgeMode::Off && settings.verb == Verb::Evict && settings.rules.chosen.is_none();
         for (mode, flag) in [(SurgeMode::Force, "--surge=force"), (SurgeMode::On, "--surge")] {
             if facts.scaling.is_some() && impossible(facts, mode).is_none() {
-                let tried = surges(facts, planned, mode, OnBlocked::Patient);
+                let tried = surges(facts, planned, &BTreeSet::new(), mode, OnBlocked::Patient);
                 advice
                     .flags
                     .extend(tried.pods.into_keys().filter(|_| has_flag).map(|uid| (uid, flag)));

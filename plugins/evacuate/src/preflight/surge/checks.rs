@@ -9,7 +9,7 @@ use crate::{
         Budget, Deployment, Facts, Pod, Scaler, Scaling, Uid,
         surge::{Recorded, SURGE},
     },
-    preflight::capacity::Fit,
+    preflight::{capacity::Fit, pinned::pinned},
     rules::pdb,
 };
 
@@ -22,6 +22,8 @@ pub struct DeploymentPods<'a> {
     pub budgets: Vec<&'a Budget>,
     pub fits: &'a BTreeMap<Uid, Fit>,
     pub force: bool,
+    /// Whether the Deployment would be down without the surge.
+    pub avoids_outage: bool,
 }
 
 impl<'a> DeploymentPods<'a> {
@@ -173,8 +175,11 @@ fn quota(case: &DeploymentPods) -> Option<String> {
     short.next()
 }
 
+/// An autoscaler adds a node only for a Pending pod. A surge creates that pod without the outage.
 fn room(case: &DeploymentPods) -> Option<String> {
-    if case.unfinished().is_some() {
+    let is_pinned = |pod: &&Pod| pinned(pod, &case.facts.volumes).is_some();
+    let may_get_node: bool = case.avoids_outage && !case.pods.iter().any(is_pinned);
+    if case.unfinished().is_some() || may_get_node {
         return None;
     }
     let mut fits = case.pods.iter().filter_map(|p| case.fits.get(&p.uid));

@@ -1,4 +1,5 @@
-//! Pods of Deployments whose budget can never allow an eviction: which of them a surge can move, and why not the others.
+//! Pods whose budget can never allow an eviction, or whose workload would be down: which of them a surge can move, and why
+//! not the others.
 
 mod advice;
 mod checks;
@@ -61,8 +62,14 @@ pub fn impossible(facts: &Facts, mode: SurgeMode) -> Option<Finding> {
     Some(Finding::refusal("no-surge", format!("--surge {why}")).hint(hint))
 }
 
-/// Plans over all nodes of the run together.
-pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBlocked) -> Surges {
+/// Plans over all nodes of the run together. `last_ready` are pods whose workloads would be down without a surge.
+pub fn surges(
+    facts: &Facts,
+    planned: &[&Pod],
+    last_ready: &BTreeSet<&Uid>,
+    mode: SurgeMode,
+    on_blocked: OnBlocked,
+) -> Surges {
     let Some(scaling) = facts.scaling.as_ref().filter(|_| mode != SurgeMode::Off) else {
         return Surges {
             findings: unfinished(facts, planned),
@@ -70,19 +77,19 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
         };
     };
     let mut surges = Surges::default();
-    let candidates = candidates(facts, planned);
+    let candidates = candidates(facts, planned, last_ready);
     let deployments = match &scaling.deployments {
         Seen::Known(deployments) => deployments,
         Seen::Unknown { verb, resource, reason } => {
             let reason = format!("Deployments cannot be listed: {reason}");
             let hint = format!("ask for permission to {verb} {resource}");
-            let pods: Vec<&Pod> = candidates.iter().filter(|c| !c.managed).map(|c| c.pod).collect();
+            let pods: Vec<&Pod> = candidates.iter().filter(|c| !c.has_other_way).map(|c| c.pod).collect();
             surges.refuse(None, &pods, &[reason], Some(hint), on_blocked);
             return surges;
         }
     };
     let mut groups = BTreeMap::<&str, (&Deployment, Vec<Candidate>)>::new();
-    let (mut others, mut managed) = (Vec::new(), Vec::new());
+    let (mut others, mut optional) = (Vec::new(), Vec::new());
     for candidate in candidates {
         let uid = scaling.deployment_of(candidate.pod);
         match deployments.iter().find(|d| Some(&d.uid) == uid) {
@@ -90,14 +97,13 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
                 let group = groups.entry(&deployment.uid).or_insert((deployment, Vec::new()));
                 group.1.push(candidate);
             }
-            // Its operator moves it.
-            None if candidate.managed => managed.push(candidate.pod),
+            None if candidate.has_other_way => optional.push(candidate.pod),
             None => others.push(candidate.pod),
         }
     }
     let reasons = ["only Deployments can be scaled up temporarily".to_owned()];
     surges.refuse(None, &others, &reasons, None, on_blocked);
-    surges.refuse(None, &managed, &reasons, None, OnBlocked::Wait);
+    surges.refuse(None, &optional, &reasons, None, OnBlocked::Wait);
     let cut_off = cut_off(facts, scaling, deployments, &groups);
     let moved = groups.values().flat_map(|(_, group)| group);
     let fits = capacity::place(facts, planned, &moved.map(|c| c.pod.uid.clone()).collect());
@@ -112,6 +118,7 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
             budgets: budgets.collect(),
             fits: &fits,
             force: mode == SurgeMode::Force,
+            avoids_outage: group.iter().all(|c| last_ready.contains(&c.pod.uid)),
         };
         let mut reasons: Vec<String> = CHECKS.iter().filter_map(|check| check(&case)).collect();
         // This one names a flag, which helps against no other.
@@ -124,9 +131,8 @@ pub fn surges(facts: &Facts, planned: &[&Pod], mode: SurgeMode, on_blocked: OnBl
         if reasons.is_empty() {
             surges.add(&case);
         } else {
-            // The run waits for the operator to move the pods.
-            let managed = group.iter().all(|c| c.managed);
-            let on_blocked = if managed { OnBlocked::Wait } else { on_blocked };
+            let is_optional = group.iter().all(|c| c.has_other_way);
+            let on_blocked = if is_optional { OnBlocked::Wait } else { on_blocked };
             surges.refuse(Some(deployment), &case.pods, &reasons, way(&case), on_blocked);
         }
     }
@@ -169,13 +175,13 @@ fn cut_off(
 struct Candidate<'a> {
     pod: &'a Pod,
     budget: Option<&'a Budget>,
-    /// Whether an operator can change what its budget allows.
-    managed: bool,
+    /// Whether it can also be evicted: no budget blocks it, or an operator can change what its budget allows.
+    has_other_way: bool,
 }
 
 /// Pods that only a surge can move, unless an operator does: their only budget allows no eviction with the present pods, or
-/// they must admit their own replacement, or an earlier surge has already started to move them.
-fn candidates<'a>(facts: &'a Facts, planned: &[&'a Pod]) -> Vec<Candidate<'a>> {
+/// they must admit their own replacement, or an earlier surge has already started to move them. Also `last_ready`.
+fn candidates<'a>(facts: &'a Facts, planned: &[&'a Pod], last_ready: &BTreeSet<&Uid>) -> Vec<Candidate<'a>> {
     let marked = facts.marked();
     let backends = backends::to_surge(facts, &backends::needs(facts, planned));
     let mut classes = BTreeMap::<&str, Class>::new();
@@ -192,9 +198,14 @@ fn candidates<'a>(facts: &'a Facts, planned: &[&'a Pod]) -> Vec<Candidate<'a>> {
         let managed = matches!(class, Some(Class::Managed { .. }));
         let budget = only.filter(|_| managed || matches!(class, Some(Class::Never { .. })));
         // The budget may allow evictions during a surge, but an eviction would start one pod too many.
-        if budget.is_some() || backends.contains(&pod.uid) || marked.contains(&pod.uid) && surged(facts, pod).is_some()
-        {
-            found.push(Candidate { pod, budget, managed });
+        let is_unfinished: bool = marked.contains(&pod.uid) && surged(facts, pod).is_some();
+        let is_needed: bool = budget.is_some() || backends.contains(&pod.uid) || is_unfinished;
+        if is_needed || last_ready.contains(&pod.uid) {
+            found.push(Candidate {
+                pod,
+                budget,
+                has_other_way: managed || !is_needed,
+            });
         }
     }
     found

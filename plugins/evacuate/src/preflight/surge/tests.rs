@@ -70,7 +70,13 @@ impl Kit {
     }
 
     fn surges(&self, mode: SurgeMode) -> Surges {
-        surges(&self.facts, &testkit::on_targets(&self.facts), mode, OnBlocked::Patient)
+        surges(
+            &self.facts,
+            &testkit::on_targets(&self.facts),
+            &BTreeSet::new(),
+            mode,
+            OnBlocked::Patient,
+        )
     }
 
     /// The reason why not, without its frame.

@@ -195,6 +195,10 @@ fn is_over(context: &Context<'_>, error: &PodError, known: &Known) -> bool {
     if known.id == "C05" && identity(context, error, known).is_some_and(|identity| identity.login == Login::Works) {
         return true;
     }
+    // After a boot, pods fail until kube-proxy runs, and then wait for their next try.
+    if known.id == "C15" && identity(context, error, known).is_some_and(|identity| identity.connects) {
+        return true;
+    }
     let missed = error
         .message
         .split_once("failed to find plugin ")

@@ -112,6 +112,20 @@ async fn member(
 
 /// The name of the chart, and the manifests. Helm and the API server each encode the compressed record.
 fn decode(secret: &Value) -> Option<(String, Vec<Value>)> {
+    let record: Value = record(secret)?;
+    let manifests = serde_yaml::from_multiple(record["manifest"].as_str()?).ok()?;
+    Some((record["chart"]["metadata"]["name"].as_str()?.to_owned(), manifests))
+}
+
+/// The values that the user has given for the deployed revision of a release. `None`: there is no readable record.
+pub async fn helm_values(reader: &Reader<'_>, namespace: &str, name: &str) -> Option<Value> {
+    let labels = ListParams::default().labels(&format!("owner=helm,name={name},status=deployed"));
+    let place: String = format!("/api/v1/namespaces/{namespace}/secrets");
+    let values = |secret: Value| Some(record(&secret)?["config"].take());
+    reader.list("secrets", &place, labels, values).await.pop()
+}
+
+fn record(secret: &Value) -> Option<Value> {
     let packed = STANDARD
         .decode(STANDARD.decode(secret["data"]["release"].as_str()?).ok()?)
         .ok()?;
@@ -120,7 +134,5 @@ fn decode(secret: &Value) -> Option<(String, Vec<Value>)> {
         .take(LARGEST)
         .read_to_end(&mut text)
         .ok()?;
-    let record: Value = serde_json::from_slice(&text).ok()?;
-    let manifests = serde_yaml::from_multiple(record["manifest"].as_str()?).ok()?;
-    Some((record["chart"]["metadata"]["name"].as_str()?.to_owned(), manifests))
+    serde_json::from_slice(&text).ok()
 }

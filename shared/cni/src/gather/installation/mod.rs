@@ -3,6 +3,8 @@
 mod helm;
 mod keepers;
 
+pub use self::helm::helm_values;
+
 use std::collections::BTreeSet;
 
 use serde_json::Value;

@@ -39,6 +39,8 @@ pub struct Answers {
     pub versions: BTreeMap<String, PluginVersion>,
     /// Why the node cannot connect to the server.
     pub no_connection: Option<String>,
+    /// Whether it has connected. If the test could not run, neither field is set.
+    pub connects: bool,
 }
 
 /// Asks the plugins with these paths. If there is a server (address and port), also tests a connection to it.
@@ -65,7 +67,7 @@ fn parse(output: &[u8]) -> Answers {
         let text = String::from_utf8_lossy(section.content);
         match section.kind.as_str() {
             "machine" => kernel = text.into_owned(),
-            "server" => answers.no_connection = no_connection(&text),
+            "server" => (answers.no_connection, answers.connects) = (no_connection(&text), ended(&text).1 == Some(0)),
             "end" => {}
             kind => add(answers.versions.entry(section.name).or_default(), kind, &text, &kernel),
         }

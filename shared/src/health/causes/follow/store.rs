@@ -9,7 +9,7 @@ use crate::{
         logs,
         parts::Part,
         reading::Entry,
-        steps::{on_node, then_restart},
+        steps::{on_node, plugin, then_restart},
     },
     installer::Bundle,
     ui::quoted,
@@ -124,14 +124,18 @@ fn start_empty(own: &Reading, root: &str) -> Option<String> {
             "systemctl reset-failed containerd && systemctl start containerd kubelet".to_owned(),
         ),
     };
-    let start: &str = match own.ask("running", "containerd-shim")? {
-        "" => &start,
-        _ => "systemctl reboot",
-    };
-    let line: String = format!(
-        "systemctl stop {stop}; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d && {start}"
-    );
-    Some(on_node(&own.node, &line))
+    let aside: String =
+        format!("systemctl stop {stop}; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d");
+    Some(match own.ask("running", "containerd-shim")? {
+        "" => on_node(&own.node, &format!("{aside} && {start}")),
+        // Its etcd member may be needed for the quorum, which evacuate checks.
+        _ if own.is_control_plane() => format!(
+            "{}; then, to end its old containers, run {}",
+            on_node(&own.node, &aside),
+            plugin("kubectl evacuate", &[&format!("node/{}", own.node), "--reboot"])
+        ),
+        _ => on_node(&own.node, &format!("{aside} && systemctl reboot")),
+    })
 }
 
 fn set_aside(path: &str) -> String {
@@ -156,4 +160,19 @@ pub fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
         );
         Cause::new("damaged-state", format!("it cannot read its state in {path}"), hint).about(path)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::health::tests::Recorded;
+
+    #[test]
+    fn a_control_plane_node_reboots_only_after_a_check_of_the_quorum() {
+        let node = Recorded::open("control-plane").set("running containerd-shim", "1");
+        let step: String = super::start_empty(&node.own, "/var/lib/containerd").unwrap_or_default();
+        assert!(
+            step.contains("--reboot") && !step.contains("systemctl reboot"),
+            "{step}"
+        );
+    }
 }

@@ -88,9 +88,9 @@ fn each_state_has_its_steps() {
 fn consent_covers_only_what_the_preview_has_shown() {
     for (operation, before, now, is_covered) in [
         (Reboot, "", "leader", true),
-        (Reboot, "", "peer-removed", false),
-        (Reboot, "peer-removed", "peer-removed", true),
-        (Reboot, "peer-removed", "", true),
+        (Reboot, "five", "five peer-removed", false),
+        (Reboot, "five peer-removed", "five peer-removed", true),
+        (Reboot, "five peer-removed", "five", true),
         (Reboot, "five", "five peer-failed", false),
         (Reboot, "", "re-created", false),
         (Shutdown, "five", "five peer-removed", false),

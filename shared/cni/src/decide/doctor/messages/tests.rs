@@ -240,6 +240,20 @@ fn c15_the_address_in_the_kubeconfig_is_a_hint() {
 }
 
 #[test]
+fn c15_is_over_when_the_node_connects_again() {
+    let message =
+        "error getting ClusterInformation: Get \"https://10.96.0.1:443/\": dial tcp 10.96.0.1:443: i/o timeout";
+    for connects in [false, true] {
+        let identity = Identity {
+            connects,
+            ..Identity::default()
+        };
+        let found = with_identity(message, identity).found("C15");
+        assert_eq!(found.iter().any(|finding| finding.nodes[0] == "node1"), !connects);
+    }
+}
+
+#[test]
 fn an_agent_that_runs_again_is_no_problem() {
     let mut case = case("dial unix /var/run/cilium/cilium.sock: connect: no such file or directory");
     case.cluster.agents = vec![agent("cilium")];

@@ -54,7 +54,8 @@ fn the_script_runs_only_what_the_kernel_can_run() {
 fn the_script_tests_a_connection() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let server = format!("server 127.0.0.1 {}\n", listener.local_addr().unwrap().port());
-    assert_eq!(parse(&run("sh", &PLUGINS.text(), &server)), Answers::default());
+    let found = parse(&run("sh", &PLUGINS.text(), &server));
+    assert_eq!((found.connects, found.no_connection), (true, None));
     drop(listener);
     let found = parse(&run("sh", &PLUGINS.text(), &server));
     assert_eq!(found.no_connection.as_deref(), Some("Connection refused"));
