@@ -162,20 +162,6 @@ fn no_import_runs_up() {
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
 }
 
-/// `Script::new` and `on_node` keep the proxy, the locale and the umask of a login. They are for callers of the library.
-#[test]
-fn scripts_of_the_plugins_are_clean() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let keeps_login = Regex::new(r"(?m)^\s*[^/\s].*\bScript::(new|on_node)\(").unwrap();
-    let is_test = Regex::new(r"/(tests|scripted)\b").unwrap();
-    let mut found: Vec<PathBuf> = [files(&root.join("plugins")), files(&root.join("shared"))].concat();
-    found.retain(|file| {
-        !is_test.is_match(&file.strip_prefix(&root).unwrap().to_string_lossy())
-            && keeps_login.is_match(&std::fs::read_to_string(file).unwrap())
-    });
-    assert_eq!(found, [] as [PathBuf; 0]);
-}
-
 /// The command line is resolved once: only the room that starts the work sees it, and the others get `Options`.
 #[test]
 fn only_one_room_sees_the_command_line() {

@@ -24,7 +24,7 @@ use crate::{
 pub const MOVE_IT: &str = "first change that address to a load balancer or another control plane node";
 
 /// Prints the server of the kubelet, and the addresses of its name and of those in the input.
-const RESOLVE: Script = Script::clean_on_node(
+const RESOLVE: Script = Script::on_node(
     r#"server=$(sed -n 's/^ *server: *//p' /etc/kubernetes/kubelet.conf | tr -d "\"'" | head -n 1)
 section server '' "$server"
 name=${server#*//}

@@ -14,7 +14,6 @@ pub const MANIFESTS: &str = "/etc/kubernetes/manifests";
 
 /// A tool that sets up nodes.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Installer {
     /// As its project spells it.
     pub name: &'static str,
@@ -30,7 +29,6 @@ pub struct Installer {
 
 /// An etcd that systemd runs.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct EtcdService {
     /// Without `.service`.
     pub unit: &'static str,
@@ -42,7 +40,6 @@ pub struct EtcdService {
 
 /// What an installer can do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Job {
     /// Writes the files of a node again.
     Configure,

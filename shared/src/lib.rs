@@ -63,10 +63,7 @@ pub fn run(ui: &ui::Ui, work: impl Future<Output = Result<Exit>>) -> ExitCode {
         }
     };
     let code = runtime.block_on(async {
-        let result = match ui.check_output_version() {
-            Ok(()) => work.await,
-            Err(error) => Err(error),
-        };
+        let result = work.await;
         let told_to_end = matches!(result, Ok(Exit::Interrupted | Exit::Terminated));
         // Only now is it known whether stdout accepted everything.
         let all = printed(ui, told_to_end).await;

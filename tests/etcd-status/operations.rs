@@ -210,7 +210,7 @@ fn replace_with_kills(etcd: &mut Etcd, release: &str, old: &str) -> Vec<String> 
         "etcd: OK 3/3",
         |line| {
             if line.ends_with("added as a learner") {
-                let waited = run(plain(&[&args[..], &["--wait=1s"]].concat())).expect(5);
+                let waited = run(plain(&[&args[..], &["--step-timeout=1s"]].concat())).expect(5);
                 start_as_printed(etcd, release, &waited);
             }
         },

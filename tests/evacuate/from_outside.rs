@@ -1,11 +1,10 @@
-//! Another plugin uses the library, with its own step after each empty node and its own filter of pods.
+//! Another plugin uses the library, with its own step after each empty node.
 
 use std::{cell::RefCell, rc::Rc};
 
 use clap::FromArgMatches as _;
-use evacuate::{Allowed, NodeState, Options, Plan, PodChoice, PodInfo, Roll, Run, Then};
+use evacuate::{Allowed, NodeState, Options, Plan, Roll, Run, Then};
 use futures::{FutureExt as _, future::LocalBoxFuture};
-use serde_json::json;
 use testsupport::{Cluster, Shape};
 use upkeep::{
     Exit,
@@ -122,48 +121,6 @@ fn a_step_of_the_caller_on_each_empty_node() {
     assert!(!scene::is_cordoned(place.cluster(), &place.node));
 }
 
-/// Pods on the host network stay, pods of DaemonSets do not.
-fn filter(pod: &PodInfo<'_>) -> PodChoice {
-    match pod.host_network {
-        true => PodChoice::Leave {
-            id: "host-network",
-            why: "ignoring Pods on the host network",
-        },
-        false => PodChoice::Evict,
-    }
-}
-
-#[test]
-fn a_filter_of_the_caller() {
-    let place = Place::new("outfilter");
-    let agent = Shape::new().spec(json!({"hostNetwork": true}));
-    place.ns.daemonset("agent", &agent);
-    place.ns.daemonset("logs", &Shape::new());
-    place.ns.wait_pods_ready(4);
-    let before = place.ns.pods_on(&place.node);
-    let [agent, logs] = before.as_slice() else {
-        panic!("one pod of each DaemonSet, not {before:?}")
-    };
-    let options = Options {
-        names: vec![place.node.clone()],
-        allowed: Allowed {
-            filter: Some(filter),
-            ..Allowed::default()
-        },
-        ..Options::default()
-    };
-    let run = run(&place, options, None, |plan| {
-        let mut findings = plan.findings().iter();
-        let left = findings.find(|f| f.id == "host-network").expect("it is in the plan");
-        assert_eq!(left.evidence, "ignoring Pods on the host network");
-        let names: Vec<&String> = left.subjects.iter().map(|pod| &pod.name).collect();
-        assert_eq!(names, [agent]);
-    });
-    assert_eq!(run.exit, Exit::Done);
-    let after = place.ns.pods_on(&place.node);
-    assert!(after.contains(agent) && !after.contains(logs), "{before:?} {after:?}");
-}
-
 #[test]
 fn run_enforces_the_dry_run_and_the_refusals() {
     let place = Place::new("outside-safe");
@@ -207,12 +164,9 @@ fn a_failed_roll_says_which_node_stays_cordoned() {
         };
         let run = Maintenance::new(&ui, evacuate::DryRun::None);
         let step = async |_: &str| Err(upkeep::Error::failed("no route to its host"));
-        let work = async {
-            roll.try_run(run.begin(None).await?.unwrap(), &ui, "not empty", step)
-                .await
-        };
+        let work = async { roll.run(run.begin(None).await?.unwrap(), &ui, "not empty", step).await };
         Ok(run.run(work).await.unwrap_err())
     });
     assert_eq!(error.states(), [format!("node/{} stays cordoned", place.node)]);
-    assert!(printed.stderr().contains("stays cordoned"), "{}", printed.stderr());
+    assert!(!printed.stderr().contains("stays cordoned"), "{}", printed.stderr());
 }

@@ -128,16 +128,3 @@ fn a_failing_cni_plugin_is_shown() {
     live.wait_for(&doctor);
     assert!(live.said().contains("Event FailedKillPod: KillPodSandboxError"));
 }
-
-#[test]
-fn the_states_of_version_1() {
-    let ns = Cluster::shared().namespace("version-1");
-    let node = ns.node(Node::new("version-1-a"));
-    let mut command = crate::kit::command(ns.cluster(), &[&node, "--delete", "--yes", "-o", "json"]);
-    command.env("KUBECTL_UPKEEP_OUTPUT_VERSION", "1");
-    let document = crate::kit::run(command).expect(0).json();
-    assert_eq!(
-        (&document["version"], &document["nodes"][0]["state"]),
-        (&json!(1), &json!("Removed"))
-    );
-}

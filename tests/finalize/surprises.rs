@@ -230,10 +230,8 @@ fn the_hint_for_a_removed_metrics_server_finishes_in_one_run() {
     finalize(&cluster, &["ns", "shop", "--force-up-to=neutralise", "--yes"])
         .expect(4)
         .says("nothing was changed");
-    let mut command = kit::command(&cluster, &[["ns", "shop"], flags].concat());
-    command.env("KUBECTL_UPKEEP_OUTPUT_VERSION", "1");
-    let ran = kit::run(command).expect(0);
-    assert_eq!(ran.stdout, "namespace/shop is gone\n");
+    let ran = finalize(&cluster, &[["ns", "shop"], flags].concat()).expect(0);
+    assert_eq!(ran.stdout, "namespace/shop is deleted\n");
     assert_eq!(ran.stderr.matches("remove this finalizer").count(), 1, "{}", ran.text());
 
     let folder = saved(&ran);
@@ -343,5 +341,4 @@ fn a_name_that_looks_like_a_flag_and_knowledge_from_a_pipe() {
 
     let entry = "[{finalizers: [x.io/a], remover: piped, protects: c, stripped: d, right: e, risk: data}]";
     shell(&format!("$0 explain x.io/a --knowledge <(echo '{entry}')")).says("piped");
-    shell("KUBECTL_UPKEEP_OUTPUT_VERSION=1 $0 preflight ns dashes").says("if it were deleted now");
 }

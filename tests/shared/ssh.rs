@@ -184,6 +184,23 @@ fn root_needs_no_sudo() {
     assert_eq!(error.to_string(), "cannot use sudo on node cp1: sudo is not installed");
 }
 
+/// Replaces a file at once, or not at all. The traps remove the new file only if the end of a connection reaches the script.
+async fn write_file(host: &Host, path: &str, content: &[u8], limit: Duration) -> Result<(), HostError> {
+    const WRITE: Script = Script::new(
+        r#"set -e
+IFS= read -r path
+new=
+trap '' PIPE
+trap 'rm -f -- "$new"' EXIT
+trap 'exit 1' HUP INT TERM
+new=$(trap '' HUP INT TERM; mktemp "${path%/*}/.upkeep.XXXXXX")
+cat >"$new"
+mv -f -- "$new" "$path""#,
+    );
+    let input: Vec<u8> = [path.as_bytes(), b"\n", content].concat();
+    host.succeed(WRITE, &input, limit).await.map(drop)
+}
+
 #[test]
 fn files_are_written_whole_or_not_at_all() {
     if !TestHosts::can_run() {
@@ -195,7 +212,7 @@ fn files_are_written_whole_or_not_at_all() {
     let (name, content) = ("a 'b' $(id)", b"\0\xff two\nlines\n");
     let path = format!("/opt/{name}");
     let read = || wait(host.read_file(&path, LIMIT)).unwrap();
-    let write = |path: &str, content: &[u8]| wait(host.write_file(path, content, LIMIT));
+    let write = |path: &str, content: &[u8]| wait(write_file(&host, path, content, LIMIT));
     assert_eq!(read(), None);
     write(&path, content).unwrap();
     assert_eq!(read().as_deref(), Some(&content[..]));
@@ -258,8 +275,8 @@ fn nothing_is_left_on_the_host() {
 
 #[test]
 fn a_reading_is_limited_by_its_silence_and_tried_again() {
-    const STEADY: Script = Script::clean("for n in $(seq 60); do echo $n; sleep 0.1; done");
-    const STALLS_ONCE: Script = Script::clean("[ -e /tmp/tried ] || { : >/tmp/tried; sleep 605; }");
+    const STEADY: Script = Script::new("for n in $(seq 60); do echo $n; sleep 0.1; done");
+    const STALLS_ONCE: Script = Script::new("[ -e /tmp/tried ] || { : >/tmp/tried; sleep 605; }");
     if !TestHosts::can_run() {
         return;
     }
@@ -271,7 +288,7 @@ fn a_reading_is_limited_by_its_silence_and_tried_again() {
     assert!(run(STEADY.reading()).unwrap().ends_with(b"\n60\n"));
     run(STALLS_ONCE.reading()).unwrap();
     // The machine is on, which a timeout would not show.
-    let stalled = run(Script::clean("sleep 606").reading());
+    let stalled = run(Script::new("sleep 606").reading());
     assert!(matches!(stalled, Err(HostError::Script(_))), "{stalled:?}");
 }
 

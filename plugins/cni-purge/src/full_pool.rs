@@ -25,7 +25,7 @@ use crate::{
 
 const ID: &str = "C09";
 /// `PATH SANDBOX` for each reservation of host-local. A new one has no sandbox: the runtime may not list it yet.
-const RESERVED: Script = Script::clean(
+const RESERVED: Script = Script::new(
     r#"find /var/lib/cni/networks -type f \( -mmin -5 -print -o -exec awk 'FNR == 1 { print FILENAME, $1 }' {} + \)"#,
 );
 

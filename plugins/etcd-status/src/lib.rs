@@ -1,6 +1,6 @@
 //! The health of etcd and safe changes of it: `kubectl etcd-status`, and the same for other plugins.
 //!
-//! [`Access::open`] prepares the connections, [`Access::diagnose`] reads the status, and [`operate`] makes a change.
+//! [`Access::open`] prepares the connections, [`Access::diagnose`] reads the status, and [`operate_within`] makes a change.
 
 mod access;
 mod act;
@@ -25,18 +25,11 @@ use clap::CommandFactory as _;
 pub use self::gather::machines::parse_machine;
 pub use self::{
     access::Access,
-    act::{
-        control_plane_lock, operate, operate_within,
-        snapshot::{save as save_snapshot, verify as verify_snapshot},
-        usage,
-    },
-    decide::{Diagnosis, Row, State, Verdict},
-    facts::{Facts, Layout, Usage},
+    act::{control_plane_lock, operate_within, snapshot::save as save_snapshot},
+    decide::{Row, State, Verdict},
     gather::machines::data_folder,
     options::{Consent, Options},
-    plan::{NewMember, Operation, Snapshot},
-    render::operation::Report,
-    whatif::Topology,
+    plan::Operation,
 };
 
 /// The program `kubectl-etcd_status`.

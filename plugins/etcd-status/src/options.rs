@@ -68,13 +68,5 @@ pub struct Consent {
     /// Answers the question for a name.
     pub confirm: Option<String>,
     /// The time limit of each step.
-    pub wait: Duration,
-}
-
-/// The flags of `recover` that are no part of its operation.
-#[derive(Debug, Clone, Default)]
-pub struct Extras {
-    pub renew_certs: bool,
-    pub etcdutl: Option<String>,
-    pub pruning: upkeep::images::Pruning,
+    pub step_timeout: Duration,
 }

@@ -58,14 +58,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
             } else {
                 ui.clone()
             };
-            let report = act::operate_with(
-                &open(cli, ui).await?,
-                &operation,
-                cli.operation.extras(),
-                &consent,
-                &lines,
-            )
-            .await;
+            let report = act::operate(&open(cli, ui).await?, &operation, &consent, &lines).await;
             if let Some(format) = form.document() {
                 upkeep::output::outcome(ui, format, "EtcdOperation", Some(&report), report.error.as_ref())?;
             }

@@ -106,8 +106,7 @@ impl After<'_> {
                     .print(ui, options.format)?;
             }
             Format::Name => {
-                let is_done =
-                    |state: NodeState| state.is_drained() && (state != NodeState::PartlyDrained || ui.is_version_1());
+                let is_done = |state: NodeState| state.is_drained() && state != NodeState::PartlyDrained;
                 for node in rows.iter().filter(|node| is_done(node.state)) {
                     ui.data(&format!("node/{}", node.name));
                 }

@@ -123,10 +123,7 @@ fn lines(ui: &Ui, options: &Options, facts: &Facts, preview: &Preview) {
                 (When::AfterJob, _) => jobs += 1,
                 (_, Verb::Evict) => ui.prose(&format!("evicting pod {}{suffix}", escape(&render::short(&pod.pod)))),
                 (_, Verb::Delete) => ui.prose(&format!("pod/{} deleted{suffix}", escape(&pod.pod.name))),
-                (_, Verb::Surge) => {
-                    let how = ui.versioned("replaced", "surged");
-                    ui.prose(&format!("pod/{} {how}{suffix}", escape(&pod.pod.name)));
-                }
+                (_, Verb::Surge) => ui.prose(&format!("pod/{} replaced{suffix}", escape(&pod.pod.name))),
             }
         }
         if held > 0 {

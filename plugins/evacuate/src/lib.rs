@@ -45,9 +45,8 @@ pub use self::{
     plan::{NodeResult, Plan, Run, plan},
     roll::Roll,
     rules::{
-        filters::Allowed,
+        filters::{Allowed, ChoosePods, PlacedPod},
         options::{OnBlocked, OnOutage, Options, PoweredOff, SurgeMode, WaitJobs},
-        pod_filter::{ChoosePods, PlacedPod, PodChoice, PodFilter, PodInfo},
     },
 };
 

@@ -33,9 +33,9 @@ use crate::{
     render::{self, document, lines::Lines, live::View},
     rules::{
         filters::Rules,
+        filters::{ChoosePods, PlacedPod},
         jobs::Losses,
         options::{OnBlocked, OnOutage, Options, Settings, Verb},
-        pod_filter::{ChoosePods, PlacedPod, info},
     },
     time::{DRY_RUN, Time},
 };
@@ -111,7 +111,7 @@ impl Plan {
                 choose(&PlacedPod {
                     uid: &pod.uid,
                     node: &pod.node,
-                    info: info(pod),
+                    host_network: pod.host_network,
                 })
             };
             facts
@@ -290,8 +290,8 @@ impl Plan {
     }
 
     /// See [`Settings::is_part`].
-    pub(crate) fn set_part(&mut self, is_part: bool) {
-        self.settings.is_part = is_part;
+    pub(crate) fn mark_as_part(&mut self) {
+        self.settings.is_part = true;
     }
 
     /// As [`Plan::confirm`], without the document.

@@ -9,14 +9,7 @@ use futures::{
 };
 use k8s_openapi::api::core::v1 as core;
 use kube::{ResourceExt as _, api::ListParams};
-use upkeep::{
-    Error, Exit, Result,
-    client::Connection,
-    lock::Identity,
-    maintenance::{Maintenance, Permit},
-    report::ObjRef,
-    ui::Ui,
-};
+use upkeep::{Error, Exit, Result, client::Connection, lock::Identity, maintenance::Permit, report::ObjRef, ui::Ui};
 
 use crate::{
     drive::Then,
@@ -25,8 +18,8 @@ use crate::{
     gather::Lists,
     plan::{NodeResult, Plan, Run},
     rules::{
+        filters::ChoosePods,
         options::{OnOutage, Options},
-        pod_filter::ChoosePods,
     },
     time::Time,
 };
@@ -75,55 +68,12 @@ impl Roll<'_> {
     /// Nodes that another evacuation has cordoned keep its reason, and stay cordoned.
     ///
     /// # Errors
-    /// A batch is refused, or cannot be planned or restored.
-    pub async fn run(&self, ui: &Ui, step: impl AsyncFn(&str) -> StepResult) -> Result<Run> {
-        if self.options.selector.is_some() {
-            return Err(Error::usage("a roll needs the names of its nodes, not a selector"));
-        }
-        let run = Maintenance::new(ui, self.options.dry_run);
-        let work = async {
-            Ok(match run.begin(None).await? {
-                Some(permit) => permit.finishing(self.all_batches(permit, ui, false, step)).await,
-                None => self.plan(ui).await?.run(ui, None).await,
-            })
-        };
-        run.run(work).await?
-    }
-
-    /// As [`Roll::run`], as a part of a command. `unfinished` is its error if a node does not become empty.
-    /// After a failure, it prints the state of each node, such as a cordon that stays.
-    ///
-    /// # Errors
-    /// Also that of a step.
-    pub async fn try_run(
+    /// A batch is refused, cannot be planned or restored, or a step fails. If a node does not become empty, the message
+    /// is `unfinished`. Only the error names the cordons that stay, so that the command prints one ending.
+    pub async fn run(
         &self,
         permit: Permit<'_>,
         ui: &Ui,
-        unfinished: &str,
-        step: impl AsyncFn(&str) -> Result<()>,
-    ) -> Result<()> {
-        self.until_failure(permit, ui, false, unfinished, step).await
-    }
-
-    /// As [`Roll::try_run`], but only the error has the states of the nodes, so that the command prints one ending.
-    ///
-    /// # Errors
-    /// As [`Roll::try_run`].
-    pub async fn run_part(
-        &self,
-        permit: Permit<'_>,
-        ui: &Ui,
-        unfinished: &str,
-        step: impl AsyncFn(&str) -> Result<()>,
-    ) -> Result<()> {
-        self.until_failure(permit, ui, true, unfinished, step).await
-    }
-
-    async fn until_failure(
-        &self,
-        permit: Permit<'_>,
-        ui: &Ui,
-        is_part: bool,
         unfinished: &str,
         step: impl AsyncFn(&str) -> Result<()>,
     ) -> Result<()> {
@@ -134,7 +84,7 @@ impl Roll<'_> {
                 String::new()
             })
         };
-        let run: Run = Box::pin(self.all_batches(permit, ui, is_part, step)).await?;
+        let run: Run = Box::pin(self.all_batches(permit, ui, step)).await?;
         let error: Error = match failure.take() {
             Some(error) => error,
             None if run.exit == Exit::Done => return Ok(()),
@@ -156,13 +106,7 @@ impl Roll<'_> {
         }
     }
 
-    async fn all_batches(
-        &self,
-        permit: Permit<'_>,
-        ui: &Ui,
-        is_part: bool,
-        step: impl AsyncFn(&str) -> StepResult,
-    ) -> Result<Run> {
+    async fn all_batches(&self, permit: Permit<'_>, ui: &Ui, step: impl AsyncFn(&str) -> StepResult) -> Result<Run> {
         let mut whole = Run {
             exit: Exit::Done,
             nodes: Vec::new(),
@@ -172,7 +116,7 @@ impl Roll<'_> {
             let is_ours = options.reason.as_ref() == Some(&self.reason);
             let names = options.names.clone();
             let mut plan = Box::pin(self.plan_for(options, permit.identity(), ui)).await?;
-            plan.set_part(is_part);
+            plan.mark_as_part();
             plan.confirm_part(ui).await?;
             if let Err(error) = permit.check().await {
                 return Ok(Run {

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use clap::{ArgMatches, Command, parser::ValueSource};
 
-use super::typos::{parse_as, parse_with_summary};
+use super::typos::parse_as;
 
 /// Lines of a page that stand for shared flags.
 const SHARED: [(&str, &str); 3] = [
@@ -25,15 +25,18 @@ const SHARED: [(&str, &str); 3] = [
     ),
 ];
 
-/// As [`parse_with_summary`]. After a command, `-h` and `--help` print its page.
+/// Parses the command line, or exits with the error. `-h` prints `summary`, because the list of all flags fills several
+/// screens. After a command, `-h` and `--help` print its page.
 ///
 /// Each of the `pages` begins with `== ` and what chooses it: a first word, a `--flag`, or `*` for any word. The first
 /// page that fits counts.
 pub fn parse_with_pages<C: clap::Parser>(arguments: Vec<OsString>, summary: &'static str, pages: &str) -> C {
-    match page(C::command, &arguments, pages) {
-        Some(page) => parse_as(C::command().override_help(page), arguments),
-        None => parse_with_summary(arguments, summary),
-    }
+    let command: Command = match page(C::command, &arguments, pages) {
+        Some(page) => C::command().override_help(page),
+        None if arguments.iter().any(|argument| argument == "--help") => C::command(),
+        None => C::command().override_help(format!("{summary}\n{}", include_str!("summary.txt"))),
+    };
+    parse_as(command, arguments)
 }
 
 fn is_help(argument: &OsString) -> bool {

@@ -12,7 +12,7 @@ pub use dry_run::DryRun;
 pub use duration::{parse_duration, parse_request_timeout};
 pub use help::parse_with_pages;
 pub use names::{NAMESPACE, NODE, is_kind, is_label, is_subdomain, namespace_name, node_name, without_kind};
-pub use typos::{meant, parse, parse_from, parse_with_summary};
+pub use typos::meant;
 
 use std::path::PathBuf;
 

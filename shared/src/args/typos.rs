@@ -4,26 +4,6 @@ use clap::error::{ContextKind, ContextValue, Error};
 
 /// Parses the command line. If it is invalid, exits with the error of clap, which suggests another flag only for a
 /// typo. From now on, printed commands repeat its flags for the cluster: see [`crate::ui::command`].
-pub fn parse<C: clap::Parser>() -> C {
-    parse_from(std::env::args_os().collect())
-}
-
-/// As [`parse`], for a command line that a plugin has translated.
-pub fn parse_from<C: clap::Parser>(arguments: Vec<std::ffi::OsString>) -> C {
-    parse_as(C::command(), arguments)
-}
-
-/// As [`parse_from`]. `-h` prints `summary`, because the list of all flags fills several screens.
-pub fn parse_with_summary<C: clap::Parser>(arguments: Vec<std::ffi::OsString>, summary: &'static str) -> C {
-    match arguments.iter().any(|argument| argument == "--help") {
-        true => parse_from(arguments),
-        false => parse_as(
-            C::command().override_help(format!("{summary}\n{}", include_str!("summary.txt"))),
-            arguments,
-        ),
-    }
-}
-
 pub(super) fn parse_as<C: clap::Parser>(mut command: clap::Command, arguments: Vec<std::ffi::OsString>) -> C {
     let parsed = command.try_get_matches_from_mut(arguments).and_then(|matches| {
         crate::ui::Invocation::of(&command, &matches).keep();

@@ -25,7 +25,6 @@ const BETAS: [(&str, &str); 3] = [
 
 /// A behaviour of Kubernetes that discovery does not show.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Feature {
     /// Each namespace has the label `kubernetes.io/metadata.name`.
     NamespaceNameLabel,

@@ -108,12 +108,6 @@ impl Server {
         self.version.as_ref().map(|(_, minor)| *minor)
     }
 
-    /// Whether it is this release or a later one. False if the version is unknown.
-    pub fn is_at_least(&self, major: u32, minor: u32) -> bool {
-        let wanted = Minor::of(major, minor);
-        self.version.as_ref().is_some_and(|(_, minor)| *minor >= wanted)
-    }
-
     /// A warning, if the plugin is not tested with this release.
     pub fn untested(&self, agent: &Agent) -> Option<String> {
         let (text, minor) = self.version.as_ref()?;
@@ -150,16 +144,6 @@ mod tests {
             format!("the server runs Kubernetes v1.19.0, but kubectl-x is only tested with {first} to {last}");
         assert_eq!(said("1", "19"), Some(warning));
         assert!(said("2", "0").is_some());
-    }
-
-    #[test]
-    fn a_release_and_those_after_it() {
-        let server = |minor: &str| Server {
-            version: Minor::parse("1", minor).map(|m| (String::new(), m)),
-            ..Server::default()
-        };
-        assert!(server("30").is_at_least(1, 30) && server("31+").is_at_least(1, 30));
-        assert!(!server("29").is_at_least(1, 30) && !server("").is_at_least(1, 30));
     }
 
     #[test]

@@ -14,7 +14,6 @@ pub struct Holder {
 
 /// An address of the endpoint that is on a machine, but not in its Node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Held {
     /// `10.0.0.99`.
     pub address: String,

@@ -30,7 +30,6 @@ pub struct Firewall {
 
 /// A connection between two machines. An unknown address can be any.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct Connection {
     /// `tcp`; or `udp`, for a tunnel, which sends no replies.
     pub protocol: &'static str,
@@ -44,7 +43,6 @@ pub struct Connection {
 
 /// The part that a node has in a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum End {
     /// It opens the connection.
     Client,
@@ -54,7 +52,6 @@ pub enum End {
 
 /// A rule or a policy that drops a packet of a connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Block {
     /// As the command that adds it.
     pub rule: String,

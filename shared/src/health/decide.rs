@@ -23,7 +23,6 @@ const NEXT_TRY: i64 = 15;
 
 /// How much of the chain is examined.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Depth {
     /// Whether the runtime and the kubelet run. It is much quicker.
     Units,
@@ -36,7 +35,6 @@ pub enum Depth {
 
 /// What the caller knows about a node.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct View {
     /// How much is examined.
     pub depth: Depth,
@@ -60,7 +58,6 @@ pub struct View {
 
 /// The state of a node.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// Its first broken link.
     pub fault: Option<Fault>,

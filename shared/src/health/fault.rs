@@ -21,7 +21,6 @@ const NEXT_TRY: Duration = Duration::from_secs(30);
 /// In the order in which they depend on each other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Link {
     /// Disks, memory, the clock and the name.
     Host,
@@ -46,7 +45,6 @@ pub enum Link {
 /// Whether a wait can help.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Outlook {
     /// The cause is known, and does not end by itself.
     Lasts,
@@ -60,7 +58,6 @@ pub enum Outlook {
 
 /// The causes for which a plugin has a rule of its own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// [`Fault::file`] is missing or empty.
     MissingFile,
@@ -78,7 +75,6 @@ pub enum Kind {
 
 /// Its texts come from a node, and are not escaped.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Fault {
     /// What is broken.
     pub link: Link,

@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use super::{Diagnosis, Reading, View, parts::RUNTIMES, reading::Question};
 use crate::ssh::{Evidence, Host, HostError, Script};
 
-pub(super) const READ: Script = Script::clean_on_node(include_str!("read.sh")).reading();
+pub(super) const READ: Script = Script::on_node(include_str!("read.sh")).reading();
 const LIMIT: Duration = Duration::from_secs(20);
 /// Another node is only for a comparison.
 const OTHER_LIMIT: Duration = Duration::from_secs(6);

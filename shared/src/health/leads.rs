@@ -30,7 +30,6 @@ const DEFAULTS: &str = "the default of kubeadm";
 
 /// At least one of the two settings exists.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Difference {
     pub(super) file: String,
     /// What the file has.

@@ -14,7 +14,6 @@ pub use super::{
     settings::{Setting, is_slip, parse},
     steps::{is_plain, on_node, on_nodes},
 };
-pub use crate::firewall::has_port;
 
 impl Reading {
     /// Those in its unit, its configuration and its kubeconfig.

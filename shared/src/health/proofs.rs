@@ -32,7 +32,6 @@ const PROOFS: [(Link, Proof); 7] = [
 
 /// Whether the API server of a node works.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Serving {
     /// The node has not asked it.
     #[default]

@@ -14,11 +14,10 @@ use crate::{
     ui::list,
 };
 
-pub(super) const REPAIR: Script = Script::clean_on_node(include_str!("repair.sh"));
+pub(super) const REPAIR: Script = Script::on_node(include_str!("repair.sh"));
 
 /// One change on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Repair {
     /// Starts a unit.
     Start(String),
@@ -40,7 +39,6 @@ pub enum Repair {
 
 /// What a kubelet needs to request a certificate. It has no `Debug`, because of the token.
 #[derive(Clone, Default)]
-#[non_exhaustive]
 pub struct Bootstrap {
     /// The URL of the API server.
     pub server: String,

@@ -33,7 +33,7 @@ bootstrap() { # a kubeconfig with a token
 }
 
 main() {
-	lock_host 5 /run/kubectl-upkeep-host.lock || fail 'a step of another run is still at work'
+	lock_host 5 || fail 'a step of another run is still at work'
 	"$@"
 }
 

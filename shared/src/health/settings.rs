@@ -23,7 +23,6 @@ static JSON: LazyLock<Option<Regex>> =
 
 /// A flag, a key or an entry of a list, and its place.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Setting {
     /// The path or the name of its file.
     pub file: String,

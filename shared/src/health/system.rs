@@ -32,7 +32,6 @@ pub(super) struct Process {
 
 /// What swap means for the next start of the kubelet.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Swap {
     /// It is off, or the kubelet allows it.
     #[default]

@@ -12,7 +12,6 @@ use crate::ui::{human_bytes, plural};
 
 /// The container images of a node.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Images {
     /// All that its runtime lists.
     pub all: Vec<Image>,
@@ -26,7 +25,6 @@ pub struct Images {
 
 /// One image, with all its names.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Image {
     /// Its hash.
     pub id: String,
@@ -42,7 +40,7 @@ pub struct Image {
 }
 
 /// What the user and the cluster say about the removal of images.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Pruning {
     /// `--prune-images`. Without it, no repair removes an image, because a registry may no longer have it.
     pub is_allowed: bool,

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 /// What a node of such an installer is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Role {
     /// It has the control plane too.
     Server,
@@ -15,7 +14,6 @@ pub enum Role {
 /// Its unit starts the kubelet and containerd, and writes their settings and certificates at each start. So a part restarts
 /// only with the unit, its log is in the journal of the unit, and containers keep running meanwhile.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Bundle {
     /// As its project spells it.
     pub name: &'static str,

@@ -10,12 +10,12 @@ flush() {
 	for flushed; do dd if=/dev/null conv=fsync 1<"$flushed" 2>/dev/null || sync "$flushed" || return; done
 }
 
-# lock_host SECONDS FILE: excludes the steps of all plugins, also those of a killed run. Version 0.3.0 of the caller locks only
-# FILE. apply.sh has a result in the other one.
+# lock_host SECONDS: excludes the steps of all plugins, also those of a killed run. It appends, because apply.sh keeps its
+# result in this file.
 lock_host() {
-	(umask 077 && : >>"$2" && : >>/run/kubectl-upkeep.lock) && exec 9>>"$2" 7>>/run/kubectl-upkeep.lock || exit
+	(umask 077 && : >>/run/kubectl-upkeep.lock) && exec 9>>/run/kubectl-upkeep.lock || exit
 	command -v flock >/dev/null || fail 'flock has to work on the machine'
-	flock -w "$1" 9 && flock -w "$1" 7
+	flock -w "$1" 9
 }
 
 # with_words FUNCTION: calls it with the words of `Host::call`, which are a number and so many lines.

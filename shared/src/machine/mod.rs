@@ -1,6 +1,6 @@
 //! What all plugins need to know about the machine of a node: its identity, kubelet, container runtime and tools.
 //!
-//! A script of [`Script::clean_on_node`](crate::ssh::Script::clean_on_node) calls `read_machine`, and prints its own sections after that.
+//! A script of [`Script::on_node`](crate::ssh::Script::on_node) calls `read_machine`, and prints its own sections after that.
 
 mod cri;
 #[cfg(all(test, target_os = "linux"))]
@@ -49,7 +49,6 @@ pub(crate) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| {
 
 /// The machine of a node. What it did not return is empty.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Machine {
     /// Whether root has read it.
     pub is_root: bool,

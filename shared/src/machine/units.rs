@@ -2,7 +2,6 @@
 
 /// A service of systemd: the kubelet, a distribution that contains it, or a container runtime.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Unit {
     /// Without `.service`.
     pub name: String,

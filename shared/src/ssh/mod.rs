@@ -63,8 +63,8 @@ pub struct Script {
 }
 
 impl Script {
-    /// A script in POSIX sh. It runs with `LC_ALL=C`, and with the other variables and the umask of the login. Its data is
-    /// on stdin.
+    /// A script in POSIX sh. It runs with `LC_ALL=C` and umask 022. Of the variables of the login, it gets only `PATH`,
+    /// `HOME` and `SSH_CONNECTION`. Its data is on stdin.
     ///
     /// All its processes end with the connection, except those that ignore SIGTERM or have a session of their own
     /// (`setsid`, `systemd-run`).
@@ -73,7 +73,7 @@ impl Script {
             body: text,
             has_functions: false,
             is_pinned: false,
-            keeps_login: true,
+            keeps_login: false,
             is_reading: false,
         }
     }
@@ -83,22 +83,6 @@ impl Script {
         Self {
             has_functions: true,
             ..Self::new(text)
-        }
-    }
-
-    /// As [`Script::new`], with umask 022. Of the variables of the login, it gets only `PATH`, `HOME` and `SSH_CONNECTION`.
-    pub const fn clean(text: &'static str) -> Self {
-        Self {
-            keeps_login: false,
-            ..Self::new(text)
-        }
-    }
-
-    /// As [`Script::on_node`], with the environment of [`Script::clean`].
-    pub const fn clean_on_node(text: &'static str) -> Self {
-        Self {
-            has_functions: true,
-            ..Self::clean(text)
         }
     }
 

@@ -103,7 +103,7 @@ impl Host {
                     .await;
             }
             // Opens the connection that all later commands share.
-            self.attempt(Script::clean(":"), b"", ASKING, Purpose::Ask).await?;
+            self.attempt(Script::new(":"), b"", ASKING, Purpose::Ask).await?;
             return self.attempt(script, stdin, limit, Purpose::Script).await;
         }
         result
@@ -167,7 +167,7 @@ impl Host {
             if purpose == Purpose::Script
                 && result.as_ref().is_err_and(HostError::is_dropped_login)
                 && let Err(error) = self
-                    .attempt_once(Script::clean(":"), b"", limit, Purpose::NewConnection)
+                    .attempt_once(Script::new(":"), b"", limit, Purpose::NewConnection)
                     .await
             {
                 result = Err(error);

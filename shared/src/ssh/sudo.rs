@@ -63,7 +63,7 @@ impl Host {
 
     async fn try_password(&self, line: SecretString, limit: Duration) -> State {
         self.shared.sudo.lines().insert(self.address.clone(), line.clone());
-        let tried = self.logged_in(Script::clean(":"), b"", limit).await;
+        let tried = self.logged_in(Script::new(":"), b"", limit).await;
         self.shared.sudo.lines().remove(&self.address);
         match tried {
             Err(HostError::Sudo(evidence)) if evidence.said.contains("incorrect password") => State::Failed(evidence),

@@ -14,7 +14,6 @@ mod style;
 mod tables;
 mod terminal;
 mod text;
-mod version;
 mod waiting;
 mod words;
 
@@ -62,8 +61,6 @@ struct Environment {
     width: usize,
     /// `COLUMNS`.
     given_width: Option<usize>,
-    /// The value of [`version::VARIABLE`].
-    output_version: Option<String>,
 }
 
 /// Columns and lines of the terminal on stderr.
@@ -359,7 +356,6 @@ impl Environment {
             dumb: dumb || unknown || !able,
             width: given.or(columns).unwrap_or(80),
             given_width: given,
-            output_version: set(version::VARIABLE),
         }
     }
 }

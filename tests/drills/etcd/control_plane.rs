@@ -140,7 +140,7 @@ pub fn after_a_boot(site: &Site) {
 pub fn wrong_settings(site: &Site) {
     site.sh("cp1", &format!("echo 'maxPods: many' >>/var/lib/kubelet/config.yaml; sed -i 's/- kube-scheduler$/&\\n    - --typo/' {MANIFESTS}/kube-scheduler.yaml; {RESTART}"));
     site.broken("api");
-    let ran: Ran = site.etcd("recover --yes --wait=25s").expect(4);
+    let ran: Ran = site.etcd("recover --yes --step-timeout=25s").expect(4);
     ran.says("kubelet does not start")
         .says("maxPods")
         .says("do not restore")

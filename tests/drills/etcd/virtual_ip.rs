@@ -30,7 +30,7 @@ pub fn renewed_and_moved(site: &Site) {
         "mv {MANIFESTS}/vip.yaml /root; sed -i.old 's|server: .*|server: https://10.77.0.99:6443|' /etc/kubernetes/admin.conf"
     ));
     await_address(site, "cp1", false);
-    let ran = site.etcd("recover --yes --wait=5s").expect(5);
+    let ran = site.etcd("recover --yes --step-timeout=5s").expect(5);
     site.follow_hint("cp1", ran.says("the endpoint https://10.77.0.99:6443 does not answer"));
     await_address(site, "cp1", true);
     sh("cd /etc/kubernetes; mv admin.conf.old admin.conf; rm manifests/vip.yaml");

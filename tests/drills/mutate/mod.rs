@@ -19,7 +19,7 @@ use crate::{
 
 /// A pod keeps the address that it has got from the bridge of Docker.
 const REPLACE_STRAY_PODS: &str = r#"kubectl get pods -A -o wide | awk '/ 172\.17\./ { print "-n", $1, $2 }' |
-    xargs -rL 1 kubectl delete pod --wait=false --ignore-not-found"#;
+    xargs -rL 1 kubectl delete pod --step-timeout=false --ignore-not-found"#;
 
 /// In seconds: a cluster that starts no pods for so long suffers. A control plane also has to elect its leaders.
 fn tolerated(node: &str) -> u32 {
@@ -125,7 +125,7 @@ fn examine(site: &Site, node: &str) -> (String, Ran) {
             } else {
                 "3m"
             };
-            let ran: Ran = site.etcd(&format!("recover --yes --wait={limit}"));
+            let ran: Ran = site.etcd(&format!("recover --yes --step-timeout={limit}"));
             // The status begins with the quorum, and has no findings for a scheduler or a controller manager.
             let cause: Option<&str> = ran.stderr.lines().find_map(|line| line.strip_prefix("  cause: "));
             let first: &str = cause.or(findings[0]["evidence"].as_str()).unwrap_or_default();

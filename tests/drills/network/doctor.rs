@@ -83,7 +83,7 @@ pub fn moved_plugins(site: &Site) {
     site.wait_healthy();
 }
 
-/// The roles that version 0.3.0 has asked for allow neither a pod nor a lock.
+/// These two roles allow neither a pod nor a lock.
 pub fn without_new_pods(site: &Site) {
     site.cluster.user_with_roles("fixer", &["cni-purge", "cni-purge-fix"]);
     site.sh("w1", "mkdir /etc/cni/bin; mv /opt/cni/bin/portmap /etc/cni/bin");

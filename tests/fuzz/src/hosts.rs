@@ -4,7 +4,7 @@ use upkeep::ssh::sections;
 use upkeep_cni::{
     catalogue::Catalogue,
     decide::{
-        doctor::diagnose,
+        doctor::examine,
         removal::Removal,
         target::{Mode, Target},
     },
@@ -76,7 +76,7 @@ pub fn outputs(input: &[u8]) -> bool {
             address: "10.0.0.1".to_owned(),
             local: Ok(local),
         };
-        diagnose(&[machine], cluster, catalogue, &[], &[]);
+        examine(&[machine], cluster, catalogue, &[], &[]);
     });
     is_valid
 }

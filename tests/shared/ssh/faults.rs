@@ -7,7 +7,9 @@ use std::{env, fs, thread};
 use testsupport::{DEFAULT_TIMEOUT, Hosts as TestHosts, Ran, TestHost, stretched, wait_for};
 use upkeep::ssh::{HostError, Script};
 
-use super::{LIMIT, NOTHING, connect, parse, traces, wait, wait_for_command, wait_for_last_process, wait_for_traces};
+use super::{
+    LIMIT, NOTHING, connect, parse, traces, wait, wait_for_command, wait_for_last_process, wait_for_traces, write_file,
+};
 
 /// The steps are the login, the start of a command, an upload and a download.
 #[test]
@@ -25,7 +27,7 @@ fn a_connection_can_close_at_every_step() {
         args.ssh_options.extend(here);
         let remote = connect(&args, host);
         let result = wait(async {
-            remote.write_file("/opt/file", &content, LIMIT).await?;
+            write_file(&remote, "/opt/file", &content, LIMIT).await?;
             remote.read_file("/opt/file", LIMIT).await.map(drop)
         });
         // A login needs 3,000 to 9,000 bytes. Only at its beginning, ssh says at which step the connection ended.
@@ -47,7 +49,7 @@ fn fail(flags: Vec<String>, host: &TestHost, fault: fn(&TestHost)) {
     // Otherwise, ssh could notice the fault first.
     args.ssh_options.push("ServerAliveInterval=0".to_owned());
     let remote = connect(&args, host);
-    wait(remote.write_file("/opt/file", b"old", LIMIT)).unwrap();
+    wait(write_file(&remote, "/opt/file", b"old", LIMIT)).unwrap();
     host.slow_link(200_000);
     let limit = stretched(Duration::from_secs(5));
     let content = vec![b'x'; 20_000_000];
@@ -61,7 +63,7 @@ fn fail(flags: Vec<String>, host: &TestHost, fault: fn(&TestHost)) {
             fault(host);
         });
         wait(async {
-            let upload = remote.write_file("/opt/file", &content, limit);
+            let upload = write_file(&remote, "/opt/file", &content, limit);
             tokio::join!(upload, remote.run(Script::new("cat /dev/zero"), b"", limit))
         })
     });

@@ -50,13 +50,24 @@ impl Permitted<'_> {
 
     pub async fn run(&self, host: &Host, batches: &[Batch]) -> Result<()> {
         self.permit.step().await?;
-        succeeded(host, act::node::apply(host, batches, self.cli.step_timeout).await?)
+        succeeded(
+            host,
+            act::node::apply(self.permit, host, batches, self.cli.step_timeout).await?,
+        )
     }
 
     /// For rules that the connection may need: the node restores them unless a new login works.
     pub async fn remove(&self, host: &Host, plan: &Plan) -> Result<()> {
         self.permit.step().await?;
-        match act::node::switch_off(host, &plan.switch_off, Some(&self.api), self.cli.step_timeout).await? {
+        match act::node::switch_off(
+            self.permit,
+            host,
+            &plan.switch_off,
+            Some(&self.api),
+            self.cli.step_timeout,
+        )
+        .await?
+        {
             SwitchedOff::Confirmed(failures) => succeeded(host, failures)?,
             SwitchedOff::Undone { .. } => {
                 return Err(Error::failed(format!(

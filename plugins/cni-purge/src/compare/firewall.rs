@@ -7,7 +7,7 @@ mod ufw;
 use std::net::{IpAddr, Ipv4Addr};
 
 use ipnet::IpNet;
-use upkeep::health::methods::has_port;
+use upkeep::firewall::has_port;
 
 use super::{Node, Scene};
 use crate::{

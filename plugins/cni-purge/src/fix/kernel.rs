@@ -8,7 +8,7 @@ use upkeep::{
 use super::make::Undo;
 use crate::{change::Permitted, remedy::KernelStep};
 
-const SCRIPT: Script = Script::clean_on_node(include_str!("kernel.sh"));
+const SCRIPT: Script = Script::on_node(include_str!("kernel.sh"));
 
 /// A function of `kernel.sh`, and its arguments.
 pub type Call = Vec<String>;

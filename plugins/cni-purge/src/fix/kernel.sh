@@ -17,7 +17,7 @@ remove() { # file, text of a line
 }
 
 main() {
-	lock_host 10 /run/kubectl-upkeep-host.lock || fail 'a step of another run is still at work'
+	lock_host 10 || fail 'a step of another run is still at work'
 	"$@"
 }
 

@@ -21,7 +21,7 @@ impl Changer<'_> {
         .await
     }
 
-    /// Earlier versions of the role lack these rights, and still allow the other repairs.
+    /// Returns the reason if the user lacks one of these rights. The other repairs can still run then.
     async fn denied(&self, rights: Vec<Right>) -> Result<Option<String>> {
         let missing: Vec<Right> = self.api.lacks(rights).await.map_err(|error| self.api.explain(&error))?;
         Ok(missing.first().map(|right| {

@@ -40,7 +40,7 @@ use crate::{
     traffic::{Traffic, cidrs, internal_ip},
 };
 
-const SCRIPT: Script = Script::clean_on_node(include_str!("probe.sh")).reading();
+const SCRIPT: Script = Script::on_node(include_str!("probe.sh")).reading();
 /// How many temporary pods start at the same time.
 const AT_ONCE: usize = 32;
 

@@ -122,7 +122,7 @@ impl<'a> Installed<'a> {
     }
 
     pub fn chooses(&self, pod: &PlacedPod<'_>) -> bool {
-        !pod.info.host_network && self.departure.uses(pod.node, pod.uid)
+        !pod.host_network && self.departure.uses(pod.node, pod.uid)
     }
 
     /// In an outage no replacement can start, so no budget could recover: all pods stop at the same time.
@@ -263,7 +263,7 @@ impl<'a> Installed<'a> {
                 // Pods need the room of nodes that an interrupted run has finished, but not restored.
                 roll.restore(names, &ui).await?;
             }
-            roll.run_part(permit, &ui, &stopped, detach).await?;
+            roll.run(permit, &ui, &stopped, detach).await?;
             // Without a schedulable node, the Tigera operator fails before it removes its finalizers.
             if !self.installation.resources.is_empty() {
                 roll.restore(&[], &ui).await?;
@@ -289,7 +289,7 @@ impl<'a> Installed<'a> {
         backup: &Backup,
         permit: Permit<'_>,
     ) -> std::result::Result<(), ObjectLeft> {
-        act::objects::uninstall(self.connection, &self.installation, backup, run.ui, permit.signal()).await
+        act::objects::uninstall(self.connection, &self.installation, backup, run.ui, permit).await
     }
 
     /// Removes the cordons of this removal, also if something of the CNI is left: they would prolong an outage.

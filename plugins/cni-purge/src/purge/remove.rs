@@ -108,7 +108,8 @@ impl Run<'_> {
             unconfirmed: Semaphore::new(act::UNCONFIRMED),
             api: self.access.connection.as_ref(),
             was_ready: OnceCell::new(),
-            signal: permit.signal(),
+            permit,
+            is_interruptible: true,
             ui: self.ui,
             at,
         }
@@ -169,7 +170,7 @@ impl Run<'_> {
                         },
                         backup,
                         self.ui,
-                        permit.signal(),
+                        permit,
                     )
                     .await
                 }

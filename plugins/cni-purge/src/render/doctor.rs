@@ -8,10 +8,11 @@ use upkeep::{
 };
 
 use crate::{
-    decide::{finding::Finding, unread::Unread},
+    decide::unread::Unread,
     probe::{Kind, Sent},
     topic::{Found, Ranked},
 };
+use upkeep::finding::Finding;
 
 /// The width of the level and the check.
 const INDENT: usize = 10;
@@ -138,7 +139,7 @@ struct Document<'a> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::decide::finding::Level;
+    use upkeep::finding::Level;
 
     #[test]
     fn a_hint_is_shown_once() {

@@ -250,7 +250,7 @@ async fn move_all(mover: &Mover<'_>, roll: &Roll<'_>) -> Result<()> {
     if !roll.options.names.is_empty() {
         mover.prepare().await?;
         let switch = async |node: &str| Box::pin(mover.switch(node)).await;
-        roll.run_part(
+        roll.run(
             mover.changer.permit,
             &mover.changer.ui,
             &format!("some nodes still use {}", mover.facts.source.title),

@@ -22,7 +22,7 @@ use crate::{
 };
 
 const LOOSEN: Script =
-    Script::clean(r#"while read -r link; do echo 2 >"/proc/sys/net/ipv4/conf/$link/rp_filter" || exit; done"#);
+    Script::new(r#"while read -r link; do echo 2 >"/proc/sys/net/ipv4/conf/$link/rp_filter" || exit; done"#);
 const FIRST_LINK: &str = "Calico takes the first link of a node, which can be one of Cilium";
 
 pub struct Repairs<'a> {

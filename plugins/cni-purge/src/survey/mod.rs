@@ -37,7 +37,7 @@ use crate::{
     traffic::{CALICO_ADDRESS, FLANNEL_ADDRESS},
 };
 
-const SCRIPT: Script = Script::clean_on_node(include_str!("survey.sh")).reading();
+const SCRIPT: Script = Script::on_node(include_str!("survey.sh")).reading();
 /// The default, for a user who may not read EndpointSlices.
 const TYPHA_PORT: u16 = 5_473;
 
@@ -92,46 +92,31 @@ impl Survey {
         if cluster.unread.contains_key("nodes") {
             return Ok(Self::default());
         }
-        // Earlier versions of the role do not allow what the second one reads.
-        let (needed, optional) = (Reader::new(access.api()?), Reader::new(access.api()?));
+        let reader = Reader::new(access.api()?);
         let (not_ready, pods, pools) = futures::join!(
-            needed.list("nodes", "/api/v1/nodes", ListParams::default(), not_ready),
-            pods::read(&needed, cluster),
-            needed.list(
+            reader.list("nodes", "/api/v1/nodes", ListParams::default(), not_ready),
+            pods::read(&reader, cluster),
+            reader.list(
                 "ippools",
                 "/apis/crd.projectcalico.org/v1/ippools",
                 ListParams::default(),
                 Some
             ),
         );
-        let (services, configs) = futures::join!(services::read(&optional, &pods), configs::read(&optional, &pods));
-        let (denied, mut failed): (BTreeMap<String, String>, BTreeMap<String, String>) = optional
-            .unread()
-            .into_iter()
-            .partition(|(_, why)| why.to_ascii_lowercase().contains("forbidden"));
-        failed.extend(needed.unread());
-        let gaps = |mut all: BTreeMap<String, String>| {
-            all.retain(|what, _| !cluster.unread.contains_key(what));
-            unread(
-                &[],
-                &Cluster {
-                    unread: all,
-                    ..Cluster::default()
-                },
-            )
+        let (services, configs) = futures::join!(services::read(&reader, &pods), configs::read(&reader, &pods));
+        let mut gaps: BTreeMap<String, String> = reader.unread();
+        gaps.retain(|what, _| !cluster.unread.contains_key(what));
+        let gaps = Cluster {
+            unread: gaps,
+            ..Cluster::default()
         };
-        let denied = gaps(denied.into_keys().map(|what| (what, "forbidden".to_owned())).collect());
-        let unread = gaps(failed).into_iter().chain(denied.into_iter().map(|gap| Unread {
-            level: Level::Info,
-            ..gap
-        }));
         Ok(Self {
             not_ready: not_ready.into_iter().collect(),
             pods,
             services,
             configs,
             pools,
-            unread: unread.collect(),
+            unread: unread(&[], &gaps),
             ..Self::default()
         })
     }

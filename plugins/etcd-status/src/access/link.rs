@@ -30,18 +30,20 @@ pub enum Link {
 
 impl Link {
     pub async fn roles(&self, limit: Duration) -> Result<Reply, Fault> {
-        self.send(&Request::Roles, limit).await
+        match self {
+            Self::Client(_, client) => client.patient(limit).roles().await,
+            Self::Pod(place) => in_pod(place, &Request::Roles, limit).await,
+        }
     }
 
     pub async fn keys(&self, after: Vec<u8>, count: u32, limit: Duration) -> Result<Reply, Fault> {
-        self.send(&Request::Keys(after, count), limit).await
+        match self {
+            Self::Client(_, client) => client.patient(limit).keys(after, count).await,
+            Self::Pod(place) => in_pod(place, &Request::Keys(after, count), limit).await,
+        }
     }
 
-    pub async fn change(&self, _: Permit<'_>, request: &Request, limit: Duration) -> Result<Reply, Fault> {
-        self.send(request, limit).await
-    }
-
-    async fn send(&self, request: &Request, limit: Duration) -> Result<Reply, Fault> {
+    pub async fn change(&self, permit: Permit<'_>, request: &Request, limit: Duration) -> Result<Reply, Fault> {
         match self {
             Self::Client(id, client) => {
                 let client = client.patient(limit);
@@ -49,15 +51,16 @@ impl Link {
                 if *request == Request::Defragment && client.status().await?.id != *id {
                     return Err(Fault::Other("another member answers at its address".to_owned()));
                 }
-                client.send(request).await
+                client.change(permit, request).await
             }
-            Self::Pod(place) => {
-                let output =
-                    tokio::time::timeout(limit, exec::etcdctl(&place.0, &place.1, request.arguments(), limit)).await;
-                request.reply(&output.map_err(|_| Fault::Timeout)??)
-            }
+            Self::Pod(place) => in_pod(place, request, limit).await,
         }
     }
+}
+
+async fn in_pod((api, pod): &(Api<KubePod>, Pod), request: &Request, limit: Duration) -> Result<Reply, Fault> {
+    let output = tokio::time::timeout(limit, exec::etcdctl(api, pod, request.arguments(), limit)).await;
+    request.reply(&output.map_err(|_| Fault::Timeout)??)
 }
 
 pub struct Look {

@@ -32,6 +32,7 @@ use crate::{
         parse,
     },
     options::{Options, names_a_cluster},
+    plan::Operation,
 };
 
 pub use self::{
@@ -139,10 +140,12 @@ impl Access {
     }
 
     /// For an operation: a slow login gets a second try, and a repair may remove images as the user has said.
-    pub(crate) fn prepare_operation(&self, pruning: &upkeep::images::Pruning) {
+    pub(crate) fn prepare_operation(&self, operation: &Operation) {
         if let Source::Ssh(nodes) = &self.source {
             nodes.is_patient.set(true);
-            nodes.pruning.replace(pruning.clone());
+            if let Operation::Recover { pruning, .. } | Operation::Restore { pruning, .. } = operation {
+                nodes.pruning.replace(pruning.clone());
+            }
         }
     }
 

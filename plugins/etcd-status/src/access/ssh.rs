@@ -149,7 +149,7 @@ impl Nodes {
 
     /// Adds this machine if it is a control plane node of the cluster in the kubeconfig, or if there is no kubeconfig.
     async fn add_this_node(&self) {
-        const BELONGS: Script = Script::clean(
+        const BELONGS: Script = Script::new(
             r#"server="server: $(cat)"; ! grep -qsF "$server" /etc/rancher/k3s/k3s.yaml || exit 0
 cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF "$server" ./*.conf"#,
         )

@@ -22,7 +22,7 @@ use crate::{
     plan::{Cluster, Issued, Node, Task},
 };
 
-const SCRIPT: Script = Script::clean_on_node(concat!(
+const SCRIPT: Script = Script::on_node(concat!(
     include_str!("../gather/machines/processes.sh"),
     include_str!("../gather/machines/kubeconfig.sh"),
     include_str!("certificates.sh"),

@@ -209,7 +209,7 @@ main() { # --data-dir and the client URLs of the member, a function, its argumen
     case $1 in
     locks | lock | unlock | has_etcdutl | check_database | spare_databases | stored_members | nodes) ;;
     *)
-        lock_host 600 $entries.lock || fail 'a step of another run is still at work'
+        lock_host 600 || fail 'a step of another run is still at work'
         mkdir -p $own
         ;;
     esac

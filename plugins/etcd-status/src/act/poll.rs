@@ -26,7 +26,9 @@ impl Runner<'_> {
     pub(super) async fn await_effect(&mut self, wait: &mut Wait<'_>, goal: &Goal) -> Result<()> {
         let is_polled = |step: &&Step| matches!(step.action, Action::Wait { links: Some(_), .. });
         match self.plan.steps.first().filter(is_polled).cloned() {
-            Some(step) if matches!(self.operation, Operation::Recover) => self.poll(wait, goal, &step, None).await,
+            Some(step) if matches!(self.operation, Operation::Recover { .. }) => {
+                self.poll(wait, goal, &step, None).await
+            }
             _ => Ok(()),
         }
     }

@@ -63,7 +63,9 @@ impl Runner<'_> {
         if let (Some(step), Goal::Restore(restoring)) = (step, &mut *goal) {
             let target: Target<'_> = self.target(cluster, &step.member)?;
             target.check_space(size)?;
-            restoring.tool.clone_from(&self.extras.etcdutl);
+            if let Operation::Restore { etcdutl, .. } = self.operation {
+                restoring.tool.clone_from(etcdutl);
+            }
             if restoring.tool.is_none() && !target.can_bump().await? {
                 restoring.record.bump = 0;
             }

@@ -22,7 +22,7 @@ use super::{
 use crate::{
     access::{Access, Examination, Link, Look},
     facts::{Databases, Spares},
-    options::{Consent, Extras},
+    options::Consent,
     plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, await_unread, plan},
     render::operation::{self as render, Report},
 };
@@ -45,7 +45,6 @@ pub(super) struct Runner<'a> {
     /// The members that have worked since the last step.
     pub working: BTreeSet<Id>,
     pub report: Report,
-    pub extras: Extras,
     pub clients: Clients,
     pub databases: Databases,
     pub spares: Spares,
@@ -57,26 +56,16 @@ pub(super) struct Runner<'a> {
 
 /// Shows the preview, asks, runs the steps, and verifies the result. Result lines go to the stdout of `ui`.
 pub async fn operate(access: &Access, operation: &Operation, consent: &Consent, ui: &Ui) -> Report {
-    operate_with(access, operation, Extras::default(), consent, ui).await
-}
-
-pub async fn operate_with(
-    access: &Access,
-    operation: &Operation,
-    extras: Extras,
-    consent: &Consent,
-    ui: &Ui,
-) -> Report {
     let mut run = Maintenance::new(ui, consent.dry_run);
-    (run.step_timeout, run.failure) = ((consent.wait, "--wait"), Exit::Failed);
-    let mut runner = Runner::new(access, operation, extras, &run, Some(consent), ui).await;
+    (run.step_timeout, run.failure) = ((consent.step_timeout, "--step-timeout"), Exit::Failed);
+    let mut runner = Runner::new(access, operation, &run, Some(consent), ui).await;
     let result = run.run(runner.run()).await;
     runner.into_report(result)
 }
 
 /// As [`operate`], for a step of another command. Its preview and its question have to cover the operation.
 pub async fn operate_within(permit: Permit<'_>, access: &Access, operation: &Operation, ui: &Ui) -> Report {
-    let mut runner = Runner::new(access, operation, Extras::default(), &permit, None, ui).await;
+    let mut runner = Runner::new(access, operation, &permit, None, ui).await;
     let result = Box::pin(runner.run()).await;
     runner.into_report(result)
 }
@@ -90,12 +79,11 @@ impl<'a> Runner<'a> {
     async fn new(
         access: &'a Access,
         operation: &'a Operation,
-        extras: Extras,
         run: &'a Maintenance,
         consent: Option<&'a Consent>,
         ui: &'a Ui,
     ) -> Self {
-        access.prepare_operation(&extras.pruning);
+        access.prepare_operation(operation);
         Self {
             access,
             operation,
@@ -108,7 +96,6 @@ impl<'a> Runner<'a> {
             confirmed: Vec::new(),
             working: BTreeSet::new(),
             report: Report::default(),
-            extras,
             clients: Clients::default(),
             databases: Databases::new(),
             spares: Spares::new(),
@@ -156,11 +143,7 @@ impl<'a> Runner<'a> {
             Source::Snapshot(snapshot) => Some(snapshot.size),
             Source::Survivor | Source::Database(_) => None,
         };
-        let mut goal = if self.extras.renew_certs {
-            Goal::Renew
-        } else {
-            Goal::of(self.operation, &cluster, &notes, source)?
-        };
+        let mut goal = Goal::of(self.operation, &cluster, &notes, source)?;
         let planned: Result<Plan> = plan(&goal, &cluster, &self.history);
         // The other run can be the reason for a refusal.
         if self.dry_run() == DryRun::None && !planned.as_ref().is_ok_and(|plan| plan.steps.is_empty()) {
@@ -198,7 +181,7 @@ impl<'a> Runner<'a> {
     }
 
     async fn drive(&mut self, permit: Permit<'_>, goal: &Goal, looked: Instant) -> Result<()> {
-        let mut is_diagnosed: bool = matches!(self.operation, Operation::Recover) && looked.elapsed() < FRESH;
+        let mut is_diagnosed: bool = matches!(self.operation, Operation::Recover { .. }) && looked.elapsed() < FRESH;
         let (mut began, mut wait) = (Instant::now(), permit.waiting());
         let mut announced: Option<Step> = None;
         loop {
@@ -252,7 +235,7 @@ impl<'a> Runner<'a> {
         self.note_working();
         let planned: Result<Plan> = plan(goal, &self.cluster(), &self.history);
         // The steps of a node that is unread now are missing, not done.
-        if matches!(self.operation, Operation::Recover)
+        if matches!(self.operation, Operation::Recover { .. })
             && !planned.as_ref().is_ok_and(|plan| !plan.steps.is_empty())
             && let Some(wait) = await_unread(&self.look.facts.machines, &self.confirmed, self.history.elapsed)?
         {
@@ -369,7 +352,7 @@ fn examination(operation: &Operation, elapsed: Duration) -> Examination<'static>
     match operation {
         // A restore stops static pods itself, so only a long wait is worth their diagnosis.
         Operation::Restore { .. } if elapsed <= LONG_WAIT => Examination::ProofsOr(Depth::Units),
-        Operation::Recover | Operation::Restore { .. } => Examination::ProofsOr(Depth::Whole),
+        Operation::Recover { .. } | Operation::Restore { .. } => Examination::ProofsOr(Depth::Whole),
         _ => Examination::Units,
     }
 }

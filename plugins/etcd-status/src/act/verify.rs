@@ -105,7 +105,7 @@ impl Runner<'_> {
         };
         for node in cluster
             .control_plane()
-            .filter(|_| matches!(self.operation, Operation::Recover))
+            .filter(|_| matches!(self.operation, Operation::Recover { .. }))
         {
             if let Some(fault) = node.local.control_plane.fault().filter(is_cause) {
                 fault.show(self.ui, &node.name);
@@ -236,7 +236,7 @@ impl Runner<'_> {
                 .caused_by(error)
                 .hint("check that address, and the load balancer")
             })?;
-        if is_accepted && !self.extras.renew_certs {
+        if is_accepted && !matches!(self.operation, Operation::Recover { renew_certs: true, .. }) {
             return rest;
         }
         let why: String = match (is_accepted, connection.expired_certificate()) {

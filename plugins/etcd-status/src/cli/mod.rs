@@ -95,7 +95,7 @@ Access for operations:
 Exit codes:
   0 healthy   1 the verdict is not OK, a finding has level WARN or CRIT, or there is no access; what-if: etcd refuses,
   or writes stop; hosts: a node or a tool is missing
-  2 usage   3 refused   4 problems remain   5 --wait expired
+  2 usage   3 refused   4 problems remain   5 --step-timeout expired
   130 interrupted   143 terminated";
 
 /// Show the health of etcd, and change or recover it safely.

@@ -8,7 +8,7 @@ use upkeep::{Error, Result, args::DryRun};
 use super::{Wanted, second};
 use crate::{
     decide::own_command,
-    options::{Consent, Extras},
+    options::Consent,
     plan::{NewMember, Operation},
 };
 
@@ -53,8 +53,8 @@ pub struct OperationArgs {
     confirm: Option<String>,
 
     /// Time limit of each step, such as the start of a new member
-    #[arg(long, visible_alias = "step-timeout", value_name = "DURATION", default_value = "10m", value_parser = second())]
-    wait: Duration,
+    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = second())]
+    step_timeout: Duration,
 
     /// With recover: create the cluster again from these data. With snapshot save: the member to read
     #[arg(long, value_name = "MEMBER|FILE", value_hint = clap::ValueHint::AnyPath)]
@@ -100,14 +100,22 @@ fn program(path: &str) -> std::result::Result<String, String> {
 }
 
 impl OperationArgs {
-    pub fn extras(&self) -> Extras {
-        Extras {
-            renew_certs: self.renew_certs,
-            etcdutl: self.etcdutl.clone(),
-            pruning: upkeep::images::Pruning {
-                is_allowed: self.prune_images,
-                patterns: self.keep_image.clone(),
-                ..Default::default()
+    fn recover(&self) -> Operation {
+        let pruning = upkeep::images::Pruning {
+            is_allowed: self.prune_images,
+            patterns: self.keep_image.clone(),
+            ..Default::default()
+        };
+        match &self.from {
+            None => Operation::Recover {
+                renew_certs: self.renew_certs,
+                pruning,
+            },
+            Some(from) => Operation::Restore {
+                from: from.clone(),
+                powered_off: self.powered_off.clone(),
+                etcdutl: self.etcdutl.clone(),
+                pruning,
             },
         }
     }
@@ -117,7 +125,7 @@ impl OperationArgs {
             dry_run: DryRun::of(self.dry_run),
             yes: self.yes,
             confirm: self.confirm.clone(),
-            wait: self.wait,
+            step_timeout: self.step_timeout,
         }
     }
 
@@ -175,10 +183,7 @@ impl OperationArgs {
             ["add", name, ref url @ ..] if url.len() < 2 && self.learner => Operation::AddLearner(new(name, url)),
             ["add", name, ref url @ ..] if url.len() < 2 => Operation::Add(new(name, url)),
             ["replace", old, name, ref url @ ..] if url.len() < 2 => Operation::Replace(old.to_owned(), new(name, url)),
-            ["recover"] => self.from.clone().map_or(Operation::Recover, |from| Operation::Restore {
-                from,
-                powered_off: self.powered_off.clone(),
-            }),
+            ["recover"] => self.recover(),
             _ => {
                 let Some((name, arguments, _)) = command else {
                     return Ok(None);

@@ -10,7 +10,7 @@ use crate::facts::HostAnswer;
 
 /// Prints who logs in, whether sudo works without a password, and which tools exist. Without a line `sudo=`, there is
 /// no sudo. The names of the tools are the input, one in each line.
-const LOOK: Script = Script::clean(concat!(
+const LOOK: Script = Script::new(concat!(
     upkeep::prelude!(),
     r#"echo "user=$(id -un)"
 if [ "$(id -u)" -eq 0 ]; then

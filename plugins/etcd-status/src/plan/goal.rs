@@ -1,5 +1,6 @@
 //! What the user wants. Names become IDs once, so that no later step can hit another member with the same name.
 
+use upkeep::images::Pruning;
 use upkeep::{
     Error, Result,
     args::{NODE, without_kind},
@@ -32,13 +33,22 @@ pub enum Operation {
     /// Defragments this member, else all.
     Defrag(Option<String>),
     /// Repairs etcd without a loss of data.
-    Recover,
+    Recover {
+        /// Issues all certificates again, also those that are valid.
+        renew_certs: bool,
+        /// Which images may go if a disk is full.
+        pruning: Pruning,
+    },
     /// Creates the cluster again.
     Restore {
         /// A member, or a snapshot file.
         from: String,
         /// Members whose machines the user has switched off.
         powered_off: Vec<String>,
+        /// The user's own etcdutl, for the nodes.
+        etcdutl: Option<String>,
+        /// Which images may go if a disk is full.
+        pruning: Pruning,
     },
 }
 
@@ -165,8 +175,9 @@ impl Goal {
             Operation::Update(name, url) => Self::Update(id(name)?, cluster.peer_url(url)?),
             Operation::Replace(old, new) => Self::replace(cluster, old, new, notes)?,
             Operation::Defrag(only) => Self::Defrag(only.as_ref().map(id).transpose()?),
-            Operation::Recover => Self::Recover,
-            Operation::Restore { from, powered_off } => {
+            Operation::Recover { renew_certs: true, .. } => Self::Renew,
+            Operation::Recover { .. } => Self::Recover,
+            Operation::Restore { from, powered_off, .. } => {
                 Self::Restore(Box::new(Restoring::of(cluster, from, powered_off, source)?))
             }
         })

@@ -293,7 +293,6 @@ impl Cli {
                 delete_empty_dir: switches.delete_emptydir_data,
                 skip_deleted_after: self.skip_wait_for_delete_timeout,
                 wait_jobs: self.wait_jobs.unwrap_or_default(),
-                filter: None,
             },
             disable_eviction: switches.disable_eviction,
             grace: Some(self.grace_period).filter(|g| *g >= 0),

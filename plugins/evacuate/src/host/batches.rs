@@ -160,7 +160,7 @@ impl Permitted<'_> {
             self.options.operation.name(),
             roll.options.names.join(", ")
         );
-        let ended: Result<()> = roll.run_part(self.permit, &self.ui, &unfinished, step).await;
+        let ended: Result<()> = roll.run(self.permit, &self.ui, &unfinished, step).await;
         ended.map_err(|error| self.with_way_back(error, &roll.options.names))
     }
 

@@ -81,7 +81,7 @@ impl Permitted<'_> {
             dry_run: DryRun::None,
             yes: true,
             confirm: None,
-            wait: self.options.limit,
+            step_timeout: self.options.limit,
         };
         etcd_status::save_snapshot(&self.access(scene).await?, &file, None, &consent, &self.ui)
             .await

@@ -26,11 +26,9 @@ impl Work<'_> {
         if let Some(minor @ ..24) = minor
             && kubelet.is_null()
         {
-            // The role of 0.3.0 cannot read it. Then swap counts as forbidden.
             kubelet = self
                 .setting("kube-system", &format!("kubelet-config-1.{minor}"), "kubelet")
-                .await
-                .unwrap_or_default();
+                .await?;
         }
         let oldest: u32 = match config["apiVersion"].as_str() {
             Some("kubeadm.k8s.io/v1beta4") => 31,

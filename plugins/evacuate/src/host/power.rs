@@ -123,7 +123,7 @@ impl Permitted<'_> {
                 return Ok(Some("Kubernetes has not noticed the end of its kubelet".to_owned()));
             }
             let answer = host
-                .run_anew(Script::clean(":"), b"", std::time::Duration::from_secs(15))
+                .run_anew(Script::new(":"), b"", std::time::Duration::from_secs(15))
                 .await;
             Ok((!answer.is_err_and(|error| is_off(&error))).then(|| "it still answers SSH".to_owned()))
         };

@@ -217,7 +217,7 @@ pub fn planned(case: &Case<'_>, step: Step) -> String {
             );
             &format!("run kubeadm reset, which destroys {}", lost.join("; also "))
         }
-        Step::CleanNetwork => "remove cni0, and the rules, links and state of kube-proxy and the CNI",
+        Step::CleanNetwork => "remove cni0, and the rules, interfaces and state of kube-proxy and the CNI",
         Step::MoveCopies => "move the old keys and etcd data that repairs have left there into the backup",
         Step::Join if case.scene.is_control_plane(case.options) => "run kubeadm join as a control plane node",
         Step::Join => "run kubeadm join as a worker",

@@ -178,6 +178,7 @@ impl Permitted<'_> {
 
     async fn clean_network(&self, scene: &Scene) -> Result<()> {
         let unsure = upkeep_cni::act::reset::clean(
+            self.permit,
             self.connection,
             &self.pinned(scene)?,
             self.saving.backup().await?,

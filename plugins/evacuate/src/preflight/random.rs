@@ -209,7 +209,6 @@ fn settings(random: &mut Random) -> Settings {
         delete_empty_dir: random.one_in(2),
         skip_deleted_after: random.pick(&[0, 1, i64::MAX]),
         wait_jobs: WaitJobs::default(),
-        filter: None,
     };
     Settings {
         run: "run".into(),

@@ -22,12 +22,11 @@ pub const VERSION: u8 = 2;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
-    kind: &'static str,
-    version: u8,
     dry_run: &'static str,
     /// How it ended; `preview` for a dry run.
     outcome: Value,
-    exit_code: u8,
+    #[serde(skip)]
+    exit: Exit,
     #[serde(skip_serializing_if = "Option::is_none")]
     seconds: Option<f64>,
     nodes: Vec<NodeDoc>,
@@ -117,10 +116,8 @@ impl<'a> Document<'a> {
     /// A document that cannot be written.
     pub fn print(&self, ui: &Ui, format: Format) -> Result<()> {
         if format.is_document() {
-            ui.document(&match ui.is_version_1() {
-                true => output::document(format, &as_version_1(json!(self)))?,
-                false => output::document(format, self)?,
-            });
+            let framed = output::framed("Evacuation", VERSION, self.exit, self);
+            ui.document(&output::document(format, &framed)?);
         }
         Ok(())
     }
@@ -153,11 +150,9 @@ fn plan_doc(preview: &Preview) -> PlanDoc<'_> {
 
 fn document(preview: &Preview, outcome: Value, exit: Exit, nodes: Vec<NodeDoc>) -> Document<'_> {
     Document {
-        kind: "Evacuation",
-        version: VERSION,
         dry_run: "none",
         outcome,
-        exit_code: exit.code(),
+        exit,
         seconds: None,
         nodes,
         moved: Vec::new(),
@@ -220,26 +215,4 @@ pub fn of_run<'a>(
         remaining: [state.pod_rows(), state.untouched_rows(), state.staying_rows()].concat(),
         ..document(preview, json!(outcome), exit, nodes.collect())
     }
-}
-
-/// The states that have another name in version 1: the list that has them, the name, and that of version 1.
-const RENAMED: [(&str, &str, &str); 8] = [
-    ("nodes", "Untainting", "Lifting"),
-    ("nodes", "Deleting", "Removing"),
-    ("nodes", "Deleted", "Removed"),
-    ("nodes", "NotDeleted", "Kept"),
-    ("nodes", "ReplacementsNotReady", "Unreplaced"),
-    ("nodes", "PartlyDrained", "Drained"),
-    ("remaining", "NotStarted", "NotAsked"),
-    ("remaining", "Skipped", "Left"),
-];
-
-fn as_version_1(mut document: Value) -> Value {
-    document["version"] = json!(1);
-    for (list, name, old) in RENAMED {
-        let rows = document[list].as_array_mut().into_iter().flatten();
-        rows.filter(|row| row["state"] == name)
-            .for_each(|row| row["state"] = json!(old));
-    }
-    document
 }

@@ -49,7 +49,7 @@ impl Watcher for Lines<'_> {
                 let how = match verb {
                     Verb::Evict => "evicted",
                     Verb::Delete => "deleted",
-                    Verb::Surge => self.ui.versioned("replaced", "surged"),
+                    Verb::Surge => "replaced",
                 };
                 format!("pod/{} {how}", pod.name)
             }

@@ -16,14 +16,7 @@ use crate::{
 /// Prints each move to stdout, for `-o wide`.
 pub fn show_moves(ui: &Ui, moves: &[Move<'_>]) {
     if !moves.is_empty() {
-        let headers = [
-            "NAMESPACE",
-            "POD",
-            "FROM",
-            "TO",
-            ui.versioned("REPLACEMENT", "SUCCESSOR"),
-            "READY",
-        ];
+        let headers = ["NAMESPACE", "POD", "FROM", "TO", "REPLACEMENT", "READY"];
         ui.data(&ui.table(&headers, moves.iter().map(row).collect()));
     }
 }

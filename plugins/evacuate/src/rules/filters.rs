@@ -14,7 +14,6 @@ use upkeep::report::{ObjRef, Seen, Severity};
 use super::{
     jobs::{Losses, may_finish},
     options::WaitJobs,
-    pod_filter::{PodChoice, PodFilter, choice},
 };
 use crate::facts::{Owner, Pod, Uid};
 
@@ -29,8 +28,20 @@ pub struct Allowed {
     pub skip_deleted_after: i64,
     /// `--wait-jobs`.
     pub wait_jobs: WaitJobs,
-    /// The caller's own rule. The command line has none.
-    pub filter: Option<PodFilter>,
+}
+
+/// Chooses the pods that leave, among those that exist when a plan is made.
+pub type ChoosePods<'a> = &'a dyn Fn(&PlacedPod<'_>) -> bool;
+
+/// A pod, as [`ChoosePods`] sees it.
+#[derive(Debug, Clone, Copy)]
+pub struct PlacedPod<'a> {
+    /// `metadata.uid`.
+    pub uid: &'a str,
+    /// `spec.nodeName`.
+    pub node: &'a str,
+    /// `spec.hostNetwork`.
+    pub host_network: bool,
 }
 
 /// Input of the rules besides the pod.
@@ -158,8 +169,8 @@ pub fn judge(pod: &Pod, rules: &Rules, now: Timestamp) -> PodVerdict {
     judge_present(pod, rules)
 }
 
-/// All rules but that about pods that are long past their deletion. The order is kubectl's, but the caller's rule comes
-/// before those that it can override, and the rule that kubectl does not have comes last.
+/// All rules but that about pods that are long past their deletion. The order is kubectl's, and the rule that kubectl
+/// does not have comes last.
 fn judge_present(pod: &Pod, rules: &Rules) -> PodVerdict {
     let allowed = &rules.allowed;
     if rules.chosen.as_ref().is_some_and(|chosen| !chosen.contains(&pod.uid)) {
@@ -167,10 +178,6 @@ fn judge_present(pod: &Pod, rules: &Rules) -> PodVerdict {
             goes: false,
             reasons: Vec::new(),
         };
-    }
-    let choice = choice(allowed.filter, pod);
-    if let PodChoice::Leave { id, why } = choice {
-        return PodVerdict::stays(id, why);
     }
     let finished = pod.finished();
     let mut reasons = Vec::new();
@@ -181,7 +188,7 @@ fn judge_present(pod: &Pod, rules: &Rules) -> PodVerdict {
         if rules.is_gone_daemon_set(owner) {
             let text = "Pods of a DaemonSet that no longer exists";
             reasons.push(Reason::needs("--force", allowed.force, "daemonset-missing", text));
-        } else if choice != PodChoice::Evict {
+        } else {
             // The DaemonSet would re-create the pod at once, because its controller ignores cordons. So only finished
             // pods are evicted.
             return PodVerdict::stays("daemonset", "ignoring DaemonSet-managed Pods");

@@ -9,7 +9,6 @@ mod known;
 pub mod operators;
 pub mod options;
 pub mod pdb;
-pub mod pod_filter;
 #[cfg(test)]
 pub mod testkit;
 

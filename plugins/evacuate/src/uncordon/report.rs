@@ -24,14 +24,14 @@ pub fn document(ui: &Ui, options: &Options, exit: Exit, surges: Vec<Undone>, nod
         return Ok(());
     }
     let document = Document {
-        kind: "Uncordon",
-        version: ui.versioned(VERSION, 1),
         dry_run: options.dry_run.name(),
-        exit_code: exit.code(),
         nodes,
         surges,
     };
-    ui.document(&output::document(form, &document)?);
+    ui.document(&output::document(
+        form,
+        &output::framed("Uncordon", VERSION, exit, document),
+    )?);
     Ok(())
 }
 
@@ -74,10 +74,7 @@ pub fn say(ui: &Ui, options: &Options, name: &str, back: &Back) {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document {
-    kind: &'static str,
-    version: u8,
     dry_run: &'static str,
-    exit_code: u8,
     nodes: Vec<Row>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     surges: Vec<Undone>,

@@ -42,7 +42,7 @@ pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit>
         return none(context, namespaces, &found, may_clean).await;
     }
     for (namespace, objects) in &found.groups {
-        let line = render::orphans::line(ui, namespace, objects);
+        let line = render::orphans::line(namespace, objects);
         match may_clean {
             true => ui.paragraph(&line),
             false => ui.prose(&line),
@@ -63,20 +63,14 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
     let ui = context.ui;
     let blind = match found.unlisted.is_empty() {
         true => "",
-        false => ui.versioned(" among the kinds that can be listed", " in what could be looked at"),
+        false => " among the kinds that can be listed",
     };
     let mut left = None;
     for namespace in namespaces {
         let name = escape(namespace);
         match Namespace::find(context, namespace).await? {
-            Namespace::Missing => ui.prose(&ui.versioned(
-                format!("found no orphans of namespace {name}{blind}"),
-                format!("there are no orphans of {name}{blind}"),
-            )),
-            Namespace::Exists => {
-                let result = ui.versioned("its objects are not orphans", "that what is in it is no orphan");
-                ui.prose(&format!("namespace/{name} exists, so {result}"));
-            }
+            Namespace::Missing => ui.prose(&format!("found no orphans of namespace {name}{blind}")),
+            Namespace::Exists => ui.prose(&format!("namespace/{name} exists, so its objects are not orphans")),
             Namespace::Terminating if may_clean => {
                 let target = Key::of_namespace(namespace);
                 return Run::new(context, &target, None).execute().await;
@@ -89,10 +83,7 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
         }
     }
     if namespaces.is_empty() {
-        ui.prose(&ui.versioned(
-            format!("found no orphans{blind}"),
-            format!("there are no orphans{blind}"),
-        ));
+        ui.prose(&format!("found no orphans{blind}"));
     }
     match left {
         Some(namespace) => Err(Error::failed(format!(

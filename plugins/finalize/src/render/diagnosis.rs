@@ -29,18 +29,9 @@ pub fn beforehand(diagnosis: &Diagnosis, target: &Key, format: Format, ui: &Ui) 
     let name = name(target, styles);
     let count = groups(diagnosis.roots()).len();
     let first = match (&diagnosis.state, count, diagnosis.notes.is_empty()) {
-        (State::NotDeleted, 0, true) => format!(
-            "nothing would hold {name} if {} now",
-            ui.versioned("you deleted it", "it were deleted")
-        ),
-        (State::NotDeleted, 0, false) => ui.versioned(
-            format!("nothing would hold {name} if you deleted it now, but:"),
-            format!("nothing holds {name} now, but"),
-        ),
-        (State::NotDeleted, count, _) => ui.versioned(
-            format!("{} would hold {name} if you deleted it now", plural(count, "cause")),
-            format!("if {name} were deleted now, {} would hold it", plural(count, "cause")),
-        ),
+        (State::NotDeleted, 0, true) => format!("nothing would hold {name} if you deleted it now"),
+        (State::NotDeleted, 0, false) => format!("nothing would hold {name} if you deleted it now, but:"),
+        (State::NotDeleted, count, _) => format!("{} would hold {name} if you deleted it now", plural(count, "cause")),
         _ => verdict(diagnosis, target, false, styles),
     };
     with_details(first, diagnosis, false, format, styles)
@@ -73,14 +64,6 @@ pub fn text(diagnosis: &Diagnosis, target: &Key, acted: bool, format: Format, st
 /// The target did not exist when the run began, or its name was mistyped.
 pub fn absent(target: &Key, styles: &Styles) -> String {
     format!("{} does not exist: nothing to do", name(target, styles))
-}
-
-/// `existed`: when the run began.
-pub fn gone_in_version_1(target: &Key, existed: bool, styles: &Styles) -> String {
-    match existed {
-        true => format!("{} is gone", name(target, styles)),
-        false => format!("there is no {}: nothing to do", name(target, styles)),
-    }
 }
 
 fn name(target: &Key, styles: &Styles) -> String {

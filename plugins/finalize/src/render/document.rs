@@ -29,9 +29,6 @@ pub struct Document<'a> {
     #[serde(rename = "inProgress")]
     progressing: Vec<Progressing<'a>>,
     not_started: usize,
-    /// The same two, with their keys of version 1.
-    in_time: Vec<Progressing<'a>>,
-    untouched: usize,
     findings: &'a [Finding],
     /// `none`, `client`, `server`.
     dry_run: &'static str,
@@ -85,9 +82,7 @@ impl<'a> Document<'a> {
             state,
             terminating_for,
             causes: &diagnosis.causes,
-            progressing: progressing.clone().collect(),
-            in_time: progressing.collect(),
-            untouched: diagnosis.not_started.count,
+            progressing: progressing.collect(),
             not_started: diagnosis.not_started.count,
             findings: &diagnosis.notes,
             dry_run: "none",

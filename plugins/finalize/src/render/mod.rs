@@ -11,7 +11,6 @@ mod page;
 pub mod restore;
 pub mod scan;
 mod summary;
-mod version_1;
 
 pub use self::cause::names;
 
@@ -25,10 +24,7 @@ use upkeep::{
 /// Prints the document if `-o json|yaml` asks for one, and says whether it did.
 pub fn as_document(ui: &Ui, format: Format, document: &impl Serialize) -> Result<bool> {
     if format.is_document() {
-        ui.document(&match ui.is_version_1() {
-            true => output::document(format, &version_1::document(serde_json::json!(document)))?,
-            false => output::document(format, document)?,
-        });
+        ui.document(&output::document(format, document)?);
     }
     Ok(format.is_document())
 }

@@ -7,7 +7,7 @@ use upkeep::{
     Exit,
     output::{Framed, framed},
     report::{Finding, ObjRef},
-    ui::{Ui, escape, plural},
+    ui::{escape, plural},
 };
 
 use super::cause::names;
@@ -32,11 +32,10 @@ pub fn document(orphans: &Orphans, exit: Exit) -> Framed<Document<'_>> {
 }
 
 /// Those of one namespace.
-pub fn line(ui: &Ui, namespace: &str, objects: &[(Key, ObjRef)]) -> String {
+pub fn line(namespace: &str, objects: &[(Key, ObjRef)]) -> String {
     format!(
-        "{} in {} {}, which does not exist: {}",
+        "{} in namespace {}, which does not exist: {}",
         plural(objects.len(), "object"),
-        ui.versioned("namespace", "the namespace"),
         escape(namespace),
         names(objects.iter().map(|(_, object)| object))
     )

@@ -1,6 +1,6 @@
 //! One line for each object of `restore`.
 
-use upkeep::ui::{Ui, escape};
+use upkeep::ui::escape;
 
 use crate::restore::Change;
 
@@ -15,10 +15,10 @@ pub fn planned(name: &str, change: &Change) -> String {
     }
 }
 
-pub fn done(ui: &Ui, name: &str, change: &Change, dry_run: bool) -> String {
+pub fn done(name: &str, change: &Change, dry_run: bool) -> String {
     let what = match change {
         Change::Create(_) => "created",
-        _ => ui.versioned("restored", "set back"),
+        _ => "restored",
     };
     let suffix = if dry_run { " (dry run)" } else { "" };
     format!("{} {what}{suffix}", escape(name))

@@ -33,9 +33,7 @@ impl Shown {
     pub fn print(&mut self, run: &Run<'_>, diagnosis: &Diagnosis, attempts: &[Attempt]) -> bool {
         let ui = run.context.ui;
         let is_gone = diagnosis.state == State::Gone;
-        let text = if is_gone && ui.is_version_1() {
-            render::diagnosis::gone_in_version_1(run.target, self.text.is_some(), ui.styles())
-        } else if is_gone && self.text.is_none() {
+        let text = if is_gone && self.text.is_none() {
             render::diagnosis::absent(run.target, ui.styles())
         } else {
             let has_acted = attempts.iter().any(Attempt::is_done);

@@ -11,7 +11,7 @@ use crate::decide::{
 };
 
 /// Succeeds if no process has one of the names in the input.
-const HAS_ENDED: Script = Script::clean(r#"names=$(cat); ! cat /proc/[0-9]*/comm 2>/dev/null | grep -qxF "$names""#);
+const HAS_ENDED: Script = Script::new(r#"names=$(cat); ! cat /proc/[0-9]*/comm 2>/dev/null | grep -qxF "$names""#);
 /// The usual grace period of a pod.
 const ENDING: Duration = Duration::from_secs(30);
 
@@ -39,10 +39,10 @@ impl Cleaner<'_> {
             if round == 0 {
                 self.save(host, (&local, &output), &now.files, name).await?;
             }
-            if self.signal.get().is_some() {
+            if self.is_interrupted() {
                 return Err(super::interrupted());
             }
-            last = match node::apply(host, &batches, STEP).await {
+            last = match node::apply(self.permit, host, &batches, STEP).await {
                 Ok(failures) => reasons(failures).pop().unwrap_or(last),
                 Err(error) => error.into(),
             };
@@ -61,7 +61,7 @@ impl Cleaner<'_> {
             .collect();
         let (names, began) = (names.join("\n"), Instant::now());
         (self.at)(host.node(), "waiting for the end of the agent");
-        while began.elapsed() < ENDING && self.signal.get().is_none() {
+        while began.elapsed() < ENDING && !self.is_interrupted() {
             match host.run(HAS_ENDED, names.as_bytes(), self.limit).await {
                 Ok(output) if output.code != 0 => tokio::time::sleep(Duration::from_millis(500)).await,
                 _ => return,

@@ -7,13 +7,13 @@ pub mod pods;
 pub mod reset;
 mod saved;
 
-use std::{cell::Cell, collections::BTreeMap, slice, time::Duration};
+use std::{collections::BTreeMap, slice, time::Duration};
 
 use tokio::sync::{OnceCell, Semaphore};
 use upkeep::{
-    Exit,
     backup::Backup,
     client::Connection,
+    maintenance::Permit,
     ssh::{Host, HostError},
     ui::Ui,
 };
@@ -63,8 +63,10 @@ pub struct Cleaner<'a> {
     pub api: Option<&'a Connection>,
     /// Whether it was ready before the first node has switched off something. Only then, no node may change that.
     pub was_ready: OnceCell<bool>,
-    /// The signal that ends the run. After it, no new step begins.
-    pub signal: &'a Cell<Option<Exit>>,
+    /// The consent of the user.
+    pub permit: Permit<'a>,
+    /// Whether a signal ends the work between two steps. If not, the work is one step of its caller.
+    pub is_interruptible: bool,
     /// Says what it waits for.
     pub ui: &'a Ui,
     /// Learns what happens on a node: `removing`.
@@ -94,9 +96,13 @@ impl Cleaner<'_> {
         Outcome::new(&plan.node, &plan.counts, left, reasons)
     }
 
+    fn is_interrupted(&self) -> bool {
+        self.is_interruptible && self.permit.signal().get().is_some()
+    }
+
     /// Saves what a node had when it returned `state`.
     async fn save(&self, host: &Host, state: (&Local, &[u8]), files: &[String], name: &str) -> Result<(), Reason> {
-        if self.signal.get().is_some() {
+        if self.is_interrupted() {
             return Err(interrupted());
         }
         (self.at)(host.node(), "saving the state");
@@ -109,10 +115,7 @@ impl Cleaner<'_> {
         let mut tries = 1..READINGS;
         loop {
             let read = gather::node::read_with_output(host, self.patterns, self.limit).await;
-            if !matches!(read.0.local, Err(HostError::TimedOut(_)))
-                || self.signal.get().is_some()
-                || tries.next().is_none()
-            {
+            if !matches!(read.0.local, Err(HostError::TimedOut(_))) || self.is_interrupted() || tries.next().is_none() {
                 return read;
             }
         }
@@ -160,7 +163,7 @@ impl Cleaner<'_> {
             {
                 return (left, vec![reason]);
             }
-            if self.signal.get().is_some() {
+            if self.is_interrupted() {
                 return (left, vec![interrupted()]);
             }
             let Some(step) = tried.next(&now).filter(|_| round < ROUNDS) else {
@@ -201,7 +204,7 @@ impl Cleaner<'_> {
                     None => false,
                 })
                 .await;
-            let result = node::switch_off(host, switch_off, self.api.filter(|_| *was_ready), STEP).await;
+            let result = node::switch_off(self.permit, host, switch_off, self.api.filter(|_| *was_ready), STEP).await;
             drop(permit);
             match result {
                 Ok(SwitchedOff::Confirmed(failures)) if failures.is_empty() => {}
@@ -221,7 +224,7 @@ impl Cleaner<'_> {
             }
         }
         (self.at)(host.node(), text);
-        Ok(match node::apply(host, batches, STEP).await {
+        Ok(match node::apply(self.permit, host, batches, STEP).await {
             Ok(failures) => reasons(failures),
             Err(error) => vec![error.into()],
         })

@@ -1,12 +1,13 @@
 //! Removes the pod network from a machine after `kubeadm reset`.
 
-use std::{cell::Cell, slice, time::Duration};
+use std::{slice, time::Duration};
 
 use tokio::sync::{OnceCell, Semaphore};
 use upkeep::{
     Error, Result,
     backup::Backup,
     client::Connection,
+    maintenance::Permit,
     ssh::{Host, Script},
     ui::Ui,
 };
@@ -33,7 +34,7 @@ pub(super) const READ_IPVS: &str = concat!(
 );
 
 /// The ports of the bridge, an empty line, and the interfaces in each other network namespace that has a process or a mount.
-const READ_PORTS: Script = Script::clean_on_node(
+const READ_PORTS: Script = Script::on_node(
     r#"ip -o link | grep ' master cni0 '; echo
 stat -Lc '%i %n' /proc/[0-9]*/ns/net /run/netns/* /run/docker/netns/* 2>/dev/null | sort -unk 1,1 | while read -r _ path; do
     [ "$path" -ef /proc/self/ns/net ] || nsenter --net="$path" ip -o link || [ ! -e "$path" ] || [ ! -L "$path" ] || exit
@@ -78,7 +79,13 @@ pub async fn refusals(connection: &Connection, host: &Host) -> Result<Vec<Refusa
 ///
 /// # Errors
 /// The machine cannot be read, or something of the pod network is left.
-pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &Ui) -> Result<Vec<Reason>> {
+pub async fn clean(
+    permit: Permit<'_>,
+    connection: &Connection,
+    host: &Host,
+    backup: &Backup,
+    ui: &Ui,
+) -> Result<Vec<Reason>> {
     let usual = Catalogue::built_in()?;
     let (patterns, mut cluster) = (usual.files(), gather::cluster::read(connection, &usual).await);
     let mut unsure: Vec<Reason> = Vec::new();
@@ -100,7 +107,7 @@ pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &U
         };
         let plan = removal.on(host.node(), &local);
         if plan.refusals.is_empty()
-            && let Err(error) = delete_ipvs(host, &local).await
+            && let Err(error) = delete_ipvs(permit, host, &local).await
         {
             unsure.push(
                 Reason::new(format!(
@@ -118,7 +125,8 @@ pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &U
             unconfirmed: Semaphore::new(1),
             api: None,
             was_ready: OnceCell::new(),
-            signal: &Cell::new(None),
+            permit,
+            is_interruptible: false,
             ui,
             at: &|_, _| (),
         };
@@ -147,7 +155,7 @@ pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &U
             .iter()
             .any(|link| link.master.as_deref() == Some(reset::BRIDGE));
         match (name, has_ports) {
-            ("network", true) => delete_abandoned_ports(host).await?,
+            ("network", true) => delete_abandoned_ports(permit, host).await?,
             (_, true) => unsure.push(Reason::new("cni0 stays, because other containers or interfaces use it")),
             (_, false) if plan.sandboxes.is_empty() => break,
             (_, false) => {}
@@ -157,22 +165,22 @@ pub async fn clean(connection: &Connection, host: &Host, backup: &Backup, ui: &U
 }
 
 /// A port can disappear by itself, so only the next reading shows the result.
-async fn delete_abandoned_ports(host: &Host) -> Result<()> {
+async fn delete_abandoned_ports(permit: Permit<'_>, host: &Host) -> Result<()> {
     let output: Vec<u8> = host.succeed(READ_PORTS, b"", READING).await?;
     let text = String::from_utf8_lossy(&output);
     let (ports, peers) = text.split_once("\n\n").unwrap_or_default();
-    node::apply(host, reset::abandoned_ports(ports, peers).as_slice(), STEP).await?;
+    node::apply(permit, host, reset::abandoned_ports(ports, peers).as_slice(), STEP).await?;
     Ok(())
 }
 
 /// Before the link and the sets that show whose they are.
-async fn delete_ipvs(host: &Host, local: &Local) -> Result<()> {
+async fn delete_ipvs(permit: Permit<'_>, host: &Host, local: &Local) -> Result<()> {
     if local.links.iter().all(|link| link.name != reset::IPVS_LINK) {
         return Ok(());
     }
-    let saved = host.succeed(Script::clean_on_node(READ_IPVS), b"", READING).await?;
+    let saved = host.succeed(Script::on_node(READ_IPVS), b"", READING).await?;
     let batch = reset::ipvs(local, &String::from_utf8_lossy(&saved));
-    node::apply(host, batch.as_slice(), STEP)
+    node::apply(permit, host, batch.as_slice(), STEP)
         .await?
         .pop()
         .map_or(Ok(()), |failure| Err(Error::failed(failure.said)))

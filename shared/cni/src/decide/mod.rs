@@ -3,7 +3,6 @@
 pub mod address;
 pub mod claim;
 pub mod doctor;
-pub use upkeep::finding;
 pub mod embedded;
 pub mod gates;
 pub mod list;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use upkeep::ui::list;
 
-use super::finding::Level;
 use crate::facts::{Cluster, Machine};
+use upkeep::finding::Level;
 
 /// How many nodes a sentence names.
 const NAMED: usize = 5;

@@ -1,6 +1,7 @@
 //! The requests of operations. Each has two forms: gRPC, and arguments for the etcdctl in the pod of a member.
 
 use prost::Message;
+use upkeep::maintenance::Permit;
 
 use super::{Client, Fault};
 use crate::{Id, metrics::Alarm, wire};
@@ -118,11 +119,31 @@ impl Request {
 }
 
 impl Client {
+    /// Lists the roles.
+    ///
+    /// # Errors
+    /// Why it failed.
+    pub async fn roles(&self) -> Result<Reply, Fault> {
+        self.send(&Request::Roles).await
+    }
+
+    /// See [`Request::Keys`].
+    ///
+    /// # Errors
+    /// Why it failed.
+    pub async fn keys(&self, first: Vec<u8>, count: u32) -> Result<Reply, Fault> {
+        self.send(&Request::Keys(first, count)).await
+    }
+
     /// Sends a request once.
     ///
     /// # Errors
     /// Why it failed. After a timeout, etcd may still make the change.
-    pub async fn send(&self, request: &Request) -> Result<Reply, Fault> {
+    pub async fn change(&self, _: Permit<'_>, request: &Request) -> Result<Reply, Fault> {
+        self.send(request).await
+    }
+
+    async fn send(&self, request: &Request) -> Result<Reply, Fault> {
         let member = |id: Id| wire::MemberRequest {
             id: id.0,
             peer_urls: Vec::new(),

@@ -14,7 +14,6 @@ const SEARCHED: usize = 32;
 
 /// The end of the data in a database.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Position {
     /// The raft index of the last entry that it has applied.
     pub index: u64,

@@ -116,14 +116,12 @@ fn a_script_never_sees_the_end_of_incomplete_data() {
 
 #[cfg(unix)]
 #[test]
-fn only_a_clean_script_loses_the_variables_of_the_login() {
+fn only_a_script_in_the_login_keeps_its_variables() {
     const COUNT: &str = "env | grep -c -e ^TIME_STYLE= -e ^ODD=";
     for (script, wanted) in [
-        (Script::new(COUNT), b"2\n"),
-        (Script::on_node(COUNT), b"2\n"),
-        (Script::clean(COUNT), b"0\n"),
-        (Script::clean_on_node(COUNT), b"0\n"),
-        (Script::clean(COUNT).in_login(), b"2\n"),
+        (Script::new(COUNT), b"0\n"),
+        (Script::on_node(COUNT), b"0\n"),
+        (Script::new(COUNT).in_login(), b"2\n"),
     ] {
         assert_eq!(run(script, b"", false).text, wanted, "{script:?}");
     }

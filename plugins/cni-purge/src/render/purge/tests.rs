@@ -9,7 +9,6 @@ use super::*;
 use crate::{
     decide::{
         Doubt,
-        finding::{Finding, Level},
         plan::{Batch, Plan, Tool},
         removal::{
             NodePlan,
@@ -20,6 +19,7 @@ use crate::{
     },
     facts::{Backend, Family, NodeResidue, Policies},
 };
+use upkeep::finding::{Finding, Level};
 
 /// `cp1` has Calico, `cp2` refuses, and `cp3` is off.
 fn preview() -> Preview {

@@ -112,12 +112,6 @@ impl Row {
     pub fn is_unseen(&self) -> bool {
         self.state == State::Unknown && self.is_heard.is_none()
     }
-
-    /// Its first client URL, for commands that a person can copy. A URL with characters that a shell interprets is left out.
-    pub fn client_url(&self) -> &str {
-        let url = self.member.client_urls.first().filter(|url| is_plain(url));
-        url.map_or("https://HOST:2379", String::as_str)
-    }
 }
 
 /// The value of `--endpoints`, for commands that a person can copy: the URLs that a shell reads as they are.

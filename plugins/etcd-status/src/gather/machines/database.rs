@@ -12,8 +12,7 @@ use upkeep_etcd::snapshot::{Contents, Position};
 use crate::facts::Database;
 
 const READ_BLOCK: Script =
-    Script::clean(r#"IFS= read -r path; read -r size number; dd if="$path" bs="$size" skip="$number" count=1"#)
-        .reading();
+    Script::new(r#"IFS= read -r path; read -r size number; dd if="$path" bs="$size" skip="$number" count=1"#).reading();
 const BLOCK: u64 = 256 << 10;
 const MOST_BLOCKS: usize = 64;
 const LIMIT: Duration = Duration::from_secs(30);

@@ -15,7 +15,7 @@ use crate::facts::{INSTALLERS, RESTORE};
 /// network of the node, and belongs to root or to the owner of its data. A link with the name `etcd` can start any program
 /// of root, such as `su`, so the name of the file counts as well. Only root can read the links of such processes. A manifest
 /// counts only if it and its folder belong to root or to the owner of `/etc/kubernetes`. Names with a line break would look like other sections.
-pub const READ: Script = Script::clean_on_node(concat!(
+pub const READ: Script = Script::on_node(concat!(
     include_str!("processes.sh"),
     include_str!("kubeconfig.sh"),
     include_str!("control_plane.sh"),

@@ -2,7 +2,7 @@
 
 # In its own session, and without the lock, which a daemon would keep.
 logged() {
-	setsid "$@" >"$work/log" 2>&1 </dev/null 7>&- 9>&- && return
+	setsid "$@" >"$work/log" 2>&1 </dev/null 9>&- && return
 	code=$?
 	fail "exit code $code: $({ grep -E '\[ERROR|^error' "$work/log" || tail -n 3 "$work/log"; } | tr -s '\t\n' '  ' | head -c 900)"
 }
@@ -135,7 +135,7 @@ join() { # the configuration, the kubeconfig for discovery, a flag, the argument
 	shift 5
 	for patch; do printf '%s\n' "${patch#*=}" >"patches/${patch%%=*}+json.json" || exit; done
 	: >kubeadm.pid
-	watch_kubelet </dev/null >/dev/null 2>&1 7>&- 9>&- &
+	watch_kubelet </dev/null >/dev/null 2>&1 9>&- &
 	logged sh -c 'echo $$ >kubeadm.pid && exec kubeadm join --config config "$@"' join ${flag:+"$flag"}
 	rm kubeadm.pid
 	keep_server "$server"

@@ -17,7 +17,7 @@ reaches() { # URL of an API server, flags of curl
 }
 
 main() {
-	if [ -w /run ] && ! lock_host 5 /run/kubectl-upkeep-host.lock; then
+	if [ -w /run ] && ! lock_host 5; then
 		case $1 in identity | state) section busy '' yes && exit ;; esac
 		fail 'a step of another run is still at work'
 	fi

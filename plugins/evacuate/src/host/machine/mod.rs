@@ -15,18 +15,18 @@ use upkeep::{
 use super::facts::{Machine, Manifests, Proofs};
 use crate::rules::host::{HostOptions, Operation};
 
-const READ: Script = Script::clean_on_node(concat!(
+const READ: Script = Script::on_node(concat!(
     include_str!("main.sh"),
     include_str!("read.sh"),
     "with_words main"
 ))
 .reading();
-const ACT: Script = Script::clean_on_node(concat!(
+const ACT: Script = Script::on_node(concat!(
     include_str!("main.sh"),
     include_str!("act.sh"),
     "with_words main"
 ));
-const TRAFFIC: Script = Script::clean_on_node(include_str!("traffic.sh")).reading();
+const TRAFFIC: Script = Script::on_node(include_str!("traffic.sh")).reading();
 const READING: Duration = Duration::from_secs(60);
 
 /// Runs a function of `act.sh` on a pinned host.

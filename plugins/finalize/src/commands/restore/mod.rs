@@ -81,7 +81,7 @@ pub async fn restore(context: &Context<'_>, folder: &Path) -> Result<Exit> {
             false => write::write(context, &kind, &key, &change, dry_run).await,
         };
         match written {
-            Ok(()) => ui.prose(&render::done(ui, &name, &change, dry_run)),
+            Ok(()) => ui.prose(&render::done(&name, &change, dry_run)),
             Err(error) => {
                 let all = failed.take().unwrap_or_else(incomplete);
                 failed = Some(all.caused_by(format!("{name}: {}", error.headline())));

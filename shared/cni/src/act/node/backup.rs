@@ -10,11 +10,11 @@ use crate::{
     gather::node::write_rules,
 };
 
-const STATE: Script = Script::clean_on_node(include_str!("backup.sh"));
+const STATE: Script = Script::on_node(include_str!("backup.sh"));
 
 /// The input has a path in each line. Without its option, GNU tar changes names with a backslash. busybox has neither this
 /// option nor another for lists of files. Without the second test of `find`, a name with a line break could be an option.
-const FILES: Script = Script::clean(FILES_TEXT);
+const FILES: Script = Script::new(FILES_TEXT);
 const FILES_TEXT: &str = r#"set -f
 IFS='
 '

@@ -10,6 +10,7 @@ use std::{
 use tokio::time::{sleep, timeout};
 use upkeep::{
     client::Connection,
+    maintenance::Permit,
     ssh::{Evidence, Host, HostError, Output, Script, sections},
     ui::{Ui, escape, human_duration},
 };
@@ -21,10 +22,10 @@ use crate::{
 };
 
 /// Gives batches to the tools of a node. It does not end with the connection, and only one can run at a time.
-const APPLY: Script = Script::clean_on_node(include_str!("apply.sh"));
+const APPLY: Script = Script::on_node(include_str!("apply.sh"));
 
 /// Confirms what `apply.sh` has switched off, or waits until the node has undone it.
-const SETTLE: Script = Script::clean(include_str!("settle.sh"));
+const SETTLE: Script = Script::new(include_str!("settle.sh"));
 
 /// For how long a login and `settle.sh` can take. Without a confirmation, the node begins the undo after 20 seconds.
 const SETTLING: Duration = Duration::from_secs(40);
@@ -88,7 +89,7 @@ pub async fn idle(host: &Host, limit: Duration, ui: &Ui) -> Result<bool, HostErr
 /// # Errors
 /// What the plugin or `ssh` said.
 pub async fn try_del(host: &Host, input: &str, limit: Duration) -> Result<(), String> {
-    const TRY: Script = Script::clean_on_node(include_str!("try_del.sh"));
+    const TRY: Script = Script::on_node(include_str!("try_del.sh"));
     let output = host
         .run(TRY, input.as_bytes(), limit)
         .await
@@ -107,7 +108,7 @@ pub async fn try_del(host: &Host, input: &str, limit: Duration) -> Result<(), St
 /// # Errors
 /// As [`Host::succeed`]. [`HostError::Script`] if another run is changing the node: then nothing has changed. After
 /// [`HostError::Lost`] and [`HostError::TimedOut`], the node still runs all batches to their end.
-pub async fn apply(host: &Host, batches: &[Batch], limit: Duration) -> Result<Vec<Failure>, HostError> {
+pub async fn apply(_: Permit<'_>, host: &Host, batches: &[Batch], limit: Duration) -> Result<Vec<Failure>, HostError> {
     let output = host.succeed(APPLY, &input("-", batches), limit).await?;
     Ok(failures(&output))
 }
@@ -118,13 +119,14 @@ pub async fn apply(host: &Host, batches: &[Batch], limit: Duration) -> Result<Ve
 /// # Errors
 /// As [`apply`]. If new connections do not even work before, nothing has changed.
 pub async fn switch_off(
+    _: Permit<'_>,
     host: &Host,
     batches: &[Batch],
     api: Option<&Connection>,
     limit: Duration,
 ) -> Result<SwitchedOff, HostError> {
     // If the user had to type a password, no other connection works without the user.
-    login(host, Script::clean(":"), b"").await?;
+    login(host, Script::new(":"), b"").await?;
     let token = format!("{:016x}", upkeep::random());
     let answer = host.succeed(APPLY, &input(&token, batches), limit).await;
     match &answer {

@@ -7,10 +7,10 @@ use std::{
 
 use kube::api::PropagationPolicy;
 use upkeep::{
-    Exit,
     backup::Backup,
     client::Connection,
     error::{describe, is_transient},
+    maintenance::Permit,
     ui::{Ui, command_on, human_duration},
 };
 
@@ -33,14 +33,14 @@ pub async fn uninstall(
     installation: &Installation,
     backup: &Backup,
     ui: &Ui,
-    signal: &Cell<Option<Exit>>,
+    permit: Permit<'_>,
 ) -> Result<(), ObjectLeft> {
     let removal = Removal {
         api: Api { connection },
         backup,
         ui,
         finalizers: &[],
-        signal,
+        permit,
     };
     let left = |object: &Object, reason: String| ObjectLeft {
         name: object.reference.to_string(),
@@ -56,7 +56,7 @@ pub async fn uninstall(
         (&installation.agents, PropagationPolicy::Foreground),
     ] {
         for object in objects {
-            if signal.get().is_some() {
+            if permit.signal().get().is_some() {
                 return Err(left(object, interrupted().text));
             }
             ui.status(&format!("deleting {}", object.reference));
@@ -80,7 +80,7 @@ impl Removal<'_> {
     async fn ended(&self, object: &Object) -> Done {
         let (reference, began) = (&object.reference, Instant::now());
         while began.elapsed() < LIMIT {
-            if self.signal.get().is_some() {
+            if self.permit.signal().get().is_some() {
                 return Err(interrupted().text);
             }
             let version = match self.api.metadata(&object.path, &reference.name).await {

@@ -5,14 +5,12 @@ mod api;
 mod custom;
 mod nodes;
 
-use std::cell::Cell;
-
 use futures::{StreamExt as _, stream};
 use serde_json::Value;
 use upkeep::{
-    Exit,
     backup::Backup,
     client::Connection,
+    maintenance::Permit,
     ui::{Ui, command_on},
 };
 
@@ -40,7 +38,7 @@ struct Removal<'a> {
     /// Finalizers that only the controllers of the CNI remove.
     finalizers: &'a [String],
     /// After a signal, no other object is changed.
-    signal: &'a Cell<Option<Exit>>,
+    permit: Permit<'a>,
 }
 
 /// Removes everything step by step, and returns what stays. A problem with one object does not stop the others.
@@ -49,14 +47,14 @@ pub async fn remove(
     objects: &Objects,
     backup: &Backup,
     ui: &Ui,
-    signal: &Cell<Option<Exit>>,
+    permit: Permit<'_>,
 ) -> Vec<ObjectLeft> {
     let removal = Removal {
         api: Api { connection },
         backup,
         ui,
         finalizers: &objects.finalizers,
-        signal,
+        permit,
     };
     let mut left = Vec::new();
     for (step, objects) in steps(&objects.objects) {
@@ -93,7 +91,7 @@ impl Removal<'_> {
 
     /// Makes a change, unless the run was interrupted. Says that it is done, or returns the object with the reason.
     async fn change(&self, name: String, done: &str, work: impl Future<Output = Done>) -> Option<ObjectLeft> {
-        let result = match self.signal.get() {
+        let result = match self.permit.signal().get() {
             Some(_) => Err(interrupted().text),
             None => work.await,
         };

@@ -10,7 +10,6 @@ use ipnet::IpNet;
 use upkeep::ui::command;
 
 use super::{
-    super::finding::{Finding, Level},
     Setting, commands,
     context::{Context, Problem, report},
 };
@@ -18,6 +17,7 @@ use crate::{
     catalogue::Entry,
     facts::{Agent, ClusterNode, Link},
 };
+use upkeep::finding::{Finding, Level};
 
 /// The annotations with the chosen addresses.
 const CHOSEN: [&str; 3] = [

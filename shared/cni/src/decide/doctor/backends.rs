@@ -3,7 +3,6 @@
 use std::{borrow::Cow, collections::BTreeSet};
 
 use super::{
-    super::finding::{Finding, Level},
     Setting, commands,
     context::{Context, Problem},
 };
@@ -11,6 +10,7 @@ use crate::{
     catalogue::Entry,
     facts::{Backend, Local, Rule},
 };
+use upkeep::finding::{Finding, Level};
 
 /// Chains of the kubelet and kube-proxy.
 const KUBERNETES: [&str; 4] = [

@@ -7,7 +7,6 @@ use serde_json::Value;
 use upkeep::ui::command;
 
 use super::{
-    super::finding::{Finding, Level},
     Fix, commands,
     configs::current,
     context::{Context, Problem},
@@ -16,6 +15,7 @@ use crate::{
     decide::plan::{Batch, Tool},
     facts::{Cluster, Family, Plugin},
 };
+use upkeep::finding::{Finding, Level};
 
 /// The bridge that the bridge plugin creates by default.
 const DEFAULT: &str = "cni0";

@@ -3,11 +3,11 @@
 use upkeep::ui::{command, command_on};
 
 use super::{
-    super::finding::{Finding, Level},
     commands,
     context::{Context, Problem, report},
 };
 use crate::{catalogue::Entry, facts::Agent};
+use upkeep::finding::{Finding, Level};
 
 /// C10: the scheduler avoids a node.
 pub fn unavailable_network(context: &Context<'_>, findings: &mut Vec<Finding>) {

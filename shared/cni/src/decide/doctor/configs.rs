@@ -3,7 +3,6 @@
 use upkeep::ui::{command, list};
 
 use super::{
-    super::finding::{Finding, Level},
     Fix, commands,
     context::{Context, Node, Problem, version},
 };
@@ -14,6 +13,7 @@ use crate::{
     },
     facts::{Config, Local, Plugin},
 };
+use upkeep::finding::{Finding, Level};
 
 /// The networks of Podman, CRI-O and containerd itself. They connect only pods of the same node.
 const LOCAL_ONLY: [&str; 3] = ["podman", "crio", "containerd-net"];

@@ -20,12 +20,12 @@ use crate::{
         Claim,
         claim::{self, claims},
         embedded::process_of,
-        finding::{Finding, Level},
         plan::sandboxes::attached,
         target::Target,
     },
     facts::{Agent, Cluster, ClusterNode, Config, Local, Machine, PodError},
 };
+use upkeep::finding::{Finding, Level};
 
 /// How many nodes a finding names.
 const SHOWN: usize = 5;

@@ -3,7 +3,6 @@
 use upkeep::ui::{command, quoted};
 
 use super::{
-    super::finding::{Finding, Level},
     Fix,
     configs::current,
     context::{Context, Node, Problem},
@@ -12,6 +11,7 @@ use crate::{
     decide::plan::{Batch, Tool},
     facts::{Agent, Local, Plugin},
 };
+use upkeep::finding::{Finding, Level};
 
 /// C02: a DaemonSet writes its configuration to a folder that the runtime does not read.
 pub fn configurations(context: &Context<'_>, findings: &mut Vec<Finding>) {

@@ -5,7 +5,6 @@ use std::{borrow::Cow, collections::BTreeSet};
 use upkeep::ui::list;
 
 use super::{
-    super::finding::{Finding, Level},
     Fix,
     context::{Context, Problem},
 };
@@ -13,6 +12,7 @@ use crate::{
     decide::{Claim, Item, claim, plan},
     facts::{Local, Rule},
 };
+use upkeep::finding::{Finding, Level};
 
 /// The chain of the portmap plugin. Its rules jump to one chain for each pod.
 const CHAIN: &str = "CNI-HOSTPORT-DNAT";

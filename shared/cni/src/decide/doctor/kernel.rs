@@ -3,18 +3,15 @@
 use ipnet::IpNet;
 
 use super::{
-    super::{
-        Claim, Item,
-        finding::{Finding, Level},
-    },
+    super::{Claim, Item},
     configs::current,
     context::{Context, Problem},
 };
 use crate::facts::{Backend, Family, Local, Table};
+use upkeep::finding::{Finding, Level};
 
 /// A setting of the kernel that the CNI of a node needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct KernelSetting {
     /// `net.ipv4.ip_forward`.
     pub name: &'static str,

@@ -3,13 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    super::{
-        Item,
-        finding::{Finding, Level},
-    },
+    super::Item,
     configs::current,
     context::{Context, Problem},
 };
+use upkeep::finding::{Finding, Level};
 
 /// The kind of an item, for a list.
 fn kind(item: &Item) -> &'static str {

@@ -5,7 +5,6 @@ use std::time::Duration;
 use upkeep::ui::human_duration;
 
 use super::{
-    super::finding::{Finding, Level},
     Fix,
     configs::used,
     context::{Context, Node, Problem},
@@ -16,6 +15,7 @@ use crate::{
     catalogue::Entry,
     facts::{Identity, Local, Login},
 };
+use upkeep::finding::{Finding, Level};
 
 /// Units of ages, in seconds.
 const UNITS: [u64; 3] = [86_400, 3600, 60];

@@ -3,12 +3,12 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use super::{
-    super::finding::{Finding, Level},
     commands,
     configs::used,
     context::{Context, Problem, report},
 };
 use crate::facts::{Identity, Local, Login, PodError};
+use upkeep::finding::{Finding, Level};
 
 /// A known error.
 struct Known {

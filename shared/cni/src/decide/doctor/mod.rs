@@ -38,11 +38,11 @@ pub use self::{
 };
 
 use self::context::Context;
-use super::finding::Finding;
 use crate::{
     catalogue::Catalogue,
     facts::{Cluster, Machine},
 };
+use upkeep::finding::Finding;
 
 type Check = fn(&Context<'_>, &mut Vec<Finding>);
 
@@ -94,19 +94,8 @@ const ALL: &[Check] = &[
     sandboxes::leaked,
 ];
 
-/// Runs all checks. The worst findings come first. They are only about the nodes with these names, or about all if there are
-/// none. `flags` are those of this run, for commands in hints.
-pub fn diagnose(
-    machines: &[Machine],
-    cluster: &Cluster,
-    catalogue: &Catalogue,
-    nodes: &[&str],
-    flags: &[String],
-) -> Vec<Finding> {
-    examine(machines, cluster, catalogue, nodes, flags).0
-}
-
-/// As [`diagnose`], with the repairs for the findings.
+/// Runs all checks, and returns the findings with their repairs. The worst findings come first. They are only about the
+/// nodes with these names, or about all if there are none. `flags` are those of this run, for commands in hints.
 pub fn examine(
     machines: &[Machine],
     cluster: &Cluster,

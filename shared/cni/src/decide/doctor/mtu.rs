@@ -1,10 +1,8 @@
 //! C14: packets that are too large for the network between the nodes. Small ones arrive, so connections start and hang.
 
-use super::{
-    super::finding::{Finding, Level},
-    context::{Context, Problem},
-};
+use super::context::{Context, Problem};
 use crate::facts::{Link, Local};
+use upkeep::finding::{Finding, Level};
 
 /// The beginnings of the names of tunnels, and how many bytes each adds to a packet. Cilium and Open vSwitch limit the size
 /// of packets in another way, so their tunnels are not listed.

@@ -1,11 +1,11 @@
 //! C08: a CNI plugin fails without a file that its agent creates.
 
 use super::{
-    super::finding::{Finding, Level},
     configs::used,
     context::{Context, Problem},
     login::renew,
 };
+use upkeep::finding::{Finding, Level};
 
 /// Settings of Calico and Flannel that name another file, or make the file optional.
 const SETTINGS: [&str; 2] = ["\"nodename_file", "\"subnetFile\""];

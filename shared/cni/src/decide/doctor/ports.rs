@@ -3,11 +3,11 @@
 use upkeep::ui::command;
 
 use super::{
-    super::finding::{Finding, Level},
     configs::current,
     context::{Context, Problem},
 };
 use crate::facts::{Link, Listener, Local};
+use upkeep::finding::{Finding, Level};
 
 /// The programs of CNIs that speak BGP.
 const BGP: [&str; 4] = ["bird", "bird6", "gobgpd", "kube-router"];

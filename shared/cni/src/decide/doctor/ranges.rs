@@ -2,11 +2,9 @@
 
 use ipnet::IpNet;
 
-use super::{
-    super::finding::{Finding, Level},
-    context::{Context, Problem, report},
-};
+use super::context::{Context, Problem, report};
 use crate::facts::{AddressRange, Cluster, ClusterNode, Link, Local, RangeSource};
+use upkeep::finding::{Finding, Level};
 
 const NEW_POOL: &str = "use another range for pods: create a new pool, and restart the pods one by one";
 /// Kinds of links that lead to other machines: cards, and what combines or divides them.

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use upkeep::ui::{command, list};
 
 use super::{
-    super::finding::{Finding, Level},
     context::{Context, Problem, report, version},
     messages::{advice, has_ended, is_known},
 };
 use crate::facts::{CachedResult, Local, PodError};
+use upkeep::finding::{Finding, Level};
 
 /// How many pods a finding names.
 const SHOWN: usize = 5;

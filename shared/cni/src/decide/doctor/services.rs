@@ -3,15 +3,13 @@
 use upkeep::ui::command_on;
 
 use super::{
-    super::{
-        Item,
-        finding::{Finding, Level},
-    },
+    super::Item,
     commands,
     configs::current,
     context::{Context, Problem},
 };
 use crate::facts::Local;
+use upkeep::finding::{Finding, Level};
 
 /// Calico sets these in the nodeSelector of kube-proxy while its eBPF mode replaces it.
 const DISABLED: [&str; 2] = ["operator.tigera.io/disable-kube-proxy", "non-calico"];

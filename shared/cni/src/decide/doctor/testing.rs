@@ -3,15 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::diagnose;
+use super::examine;
 use crate::{
     catalogue::Catalogue,
-    decide::finding::Finding,
     facts::{
         Agent, Backend, Chain, Cluster, ClusterNode, Config, Family, Link, Local, Machine, Plugin, Rule, Runtime,
         Sandbox, Table, TableId,
     },
 };
+use upkeep::finding::Finding;
 
 /// A cluster with one node, `node1`.
 pub struct Case {
@@ -41,7 +41,7 @@ impl Case {
     /// The findings of one check.
     pub fn found(&self, id: &str) -> Vec<Finding> {
         let catalogue = Catalogue::built_in().unwrap();
-        let mut found = diagnose(&self.machines, &self.cluster, &catalogue, &[], &[]);
+        let (mut found, _) = examine(&self.machines, &self.cluster, &catalogue, &[], &[]);
         found.retain(|finding| finding.id == id);
         found
     }

@@ -5,12 +5,12 @@ use std::time::Duration;
 use upkeep::ui::human_duration;
 
 use super::{
-    super::finding::{Finding, Level},
     Fix, commands,
     configs::current,
     context::{Context, Problem, version},
 };
 use crate::facts::{Agent, Login};
+use upkeep::finding::{Finding, Level};
 
 /// The token is in this file, beside the CNI configurations.
 const FILE: &str = "calico-kubeconfig";

@@ -1,7 +1,6 @@
 //! C13 and C18: the versions of CNI plugins.
 
 use super::{
-    super::finding::{Finding, Level},
     configs::{current, file, used},
     context::{Context, Node, Problem, version},
     token::releases,
@@ -10,6 +9,7 @@ use crate::{
     catalogue::Entry,
     facts::{Local, Plugin},
 };
+use upkeep::finding::{Finding, Level};
 
 /// C13: a plugin does not support the version of its configuration.
 pub fn unsupported(context: &Context<'_>, findings: &mut Vec<Finding>) {

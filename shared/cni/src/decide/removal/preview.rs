@@ -17,13 +17,13 @@ use super::{
 };
 use crate::{
     decide::{
-        doctor::diagnose,
-        finding::{Finding, Level},
+        doctor::examine,
         target::{Mode, Target},
         unread::{Unread, unread},
     },
     facts::{Backend, Cluster, Local, Machine, NodeResidue, Objects, Policies},
 };
+use upkeep::finding::{Finding, Level};
 
 /// The checks of `doctor` that explain why pods cannot stop.
 const STUCK: [&str; 2] = ["C05", "C09"];
@@ -150,7 +150,7 @@ impl Preview {
         if removal.mode == Mode::Rescue {
             let here: Vec<&str> = preview.nodes.iter().map(|plan| plan.node.as_str()).collect();
             // Their hints are not shown, so they need no flags.
-            let mut findings = diagnose(machines, removal.cluster, removal.catalogue, &here, &[]);
+            let (mut findings, _) = examine(machines, removal.cluster, removal.catalogue, &here, &[]);
             let is_here = |node: &String| here.contains(&node.as_str());
             findings.retain(|found| STUCK.contains(&found.id) && found.nodes.iter().any(is_here));
             preview.findings = findings;

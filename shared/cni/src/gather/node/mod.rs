@@ -7,11 +7,11 @@ use std::time::{Duration, Instant};
 
 use upkeep::ssh::{Host, Script};
 
-pub use self::parse::{cri::decode as cri_answer, local, write_rules};
+pub use self::parse::{local, write_rules};
 use crate::facts::Machine;
 
 /// Prints the state of the network, the container runtime and the files of a node. It changes nothing.
-const GATHER: Script = Script::clean_on_node(include_str!("gather.sh")).reading();
+const GATHER: Script = Script::on_node(include_str!("gather.sh")).reading();
 
 /// The compressed output of a node, and when it arrived.
 pub struct Seen {
@@ -43,8 +43,7 @@ pub async fn read(host: &Host, patterns: &[String], limit: Duration) -> Machine 
 /// As [`read`], for a removal: without what only `doctor` needs. Also returns the output of the node, for
 /// [`write_rules`]. It is empty if there is none.
 pub async fn read_with_output(host: &Host, patterns: &[String], limit: Duration) -> (Machine, Vec<u8>) {
-    const FOR_REMOVAL: Script =
-        Script::clean_on_node(concat!("for_removal=yes\n", include_str!("gather.sh"))).reading();
+    const FOR_REMOVAL: Script = Script::on_node(concat!("for_removal=yes\n", include_str!("gather.sh"))).reading();
     run(host, FOR_REMOVAL, patterns, limit).await
 }
 

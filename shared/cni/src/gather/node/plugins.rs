@@ -8,7 +8,7 @@ use upkeep::ssh::{Host, HostError, Script, sections};
 use crate::facts::PluginVersion;
 
 /// Runs CNI plugins with `CNI_COMMAND=VERSION`. It changes nothing.
-const PLUGINS: Script = Script::clean_on_node(include_str!("plugins.sh")).reading();
+const PLUGINS: Script = Script::on_node(include_str!("plugins.sh")).reading();
 
 /// The machines of ELF files, their names in Kubernetes, and the beginnings of `uname -m` of kernels that run them.
 const MACHINES: [(&str, &str, &[&str]); 7] = [

@@ -22,7 +22,6 @@ use crate::health::{
 
 /// The program whose error is followed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Speaker {
     /// The kubelet, the runtime or a CNI plugin, which see the files and the network of the node.
     Node,
@@ -34,7 +33,6 @@ pub enum Speaker {
 
 /// The cause behind an error. Its texts come from a node, and are not escaped.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Followed {
     /// What is wrong.
     pub text: String,

@@ -9,6 +9,7 @@ use std::{
 
 use testsupport::Etcd;
 use upkeep::tls::{Tls, Trust, identity, roots};
+use upkeep::{args::DryRun, maintenance::Maintenance, ui::Ui};
 use upkeep_etcd::client::{Client, Handshakes, Request, Route};
 
 use super::etcd::{median, peak};
@@ -128,16 +129,21 @@ fn under_a_writer(etcd: &Etcd, command: Command) -> (Duration, Duration) {
     };
     let put = Request::Put("writer".to_owned());
     tokio::runtime::Runtime::new().expect("a runtime").block_on(async {
+        let run = Maintenance::new(&Ui::captured().0, DryRun::None);
+        let permit = run.begin(None).await.expect("no question").expect("no dry run");
         for member in [1, 2, 3].map(|number| client(number, Duration::from_secs(120))) {
-            member.send(&put).await.expect("a write");
+            member.change(permit, &put).await.expect("a write");
             let revision = member.read(true).await.expect("a read").revision;
-            member.send(&Request::Compact(revision)).await.expect("a compaction");
+            member
+                .change(permit, &Request::Compact(revision))
+                .await
+                .expect("a compaction");
         }
         let members = [1, 2, 3].map(|number| client(number, FAILOVER));
         let run = std::thread::spawn(|| took(command));
         let (mut at, mut last, mut longest) = (0, Instant::now(), Duration::ZERO);
         while !run.is_finished() {
-            let is_written = members[at % 3].send(&put).await.is_ok();
+            let is_written = members[at % 3].change(permit, &put).await.is_ok();
             longest = longest.max(last.elapsed());
             if is_written {
                 last = Instant::now()

@@ -1,5 +1,5 @@
 use super::super::{
-    diagnose,
+    examine,
     testing::{Case, agent, machine, node, with_calico},
 };
 use crate::{
@@ -108,7 +108,7 @@ fn findings_are_only_about_the_chosen_nodes() {
     let mut case = case(UNAUTHORIZED);
     case.machines = vec![machine("node2", with_calico())];
     let catalogue = Catalogue::built_in().unwrap();
-    let found = diagnose(&case.machines, &case.cluster, &catalogue, &["node1"], &[]);
+    let (found, _) = examine(&case.machines, &case.cluster, &catalogue, &["node1"], &[]);
     assert!(found.len() >= 2, "{found:?}");
     assert!(found.iter().all(|finding| finding.nodes == ["node1"]), "{found:?}");
 }

@@ -1,7 +1,7 @@
 //! The answers of a container runtime to curl, on nodes without crictl: gRPC messages of `runtime.v1`, in Base64.
 
 use prost::Message;
-pub use upkeep::machine::cri_answer as decode;
+use upkeep::machine::cri_answer;
 
 use crate::facts::Sandbox;
 
@@ -78,7 +78,7 @@ struct Modes {
 
 /// `containerd 2.1.4`.
 pub fn version(text: &str) -> Result<String, String> {
-    let Version { name, version } = decode(text)?;
+    let Version { name, version } = cri_answer(text)?;
     Ok(format!("{name} {}", version.trim_start_matches('v')))
 }
 
@@ -99,7 +99,7 @@ pub fn sandboxes(text: &str) -> Result<Vec<Sandbox>, String> {
 
 /// Adds whether a sandbox uses the network of the node. There is no answer for one that was just removed.
 pub fn status(sandboxes: &mut [Sandbox], text: &str) {
-    if let Ok(Inspected { status: Some(status) }) = decode(text)
+    if let Ok(Inspected { status: Some(status) }) = cri_answer(text)
         && let Some(sandbox) = sandboxes.iter_mut().find(|sandbox| sandbox.id == status.id)
     {
         sandbox.is_on_host_network = status
