@@ -3,6 +3,7 @@
 use std::{fs, path::Path, process::Command};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use semver::Version;
 
 use crate::{output, run, workspace::Workspace};
 
@@ -36,12 +37,9 @@ pub fn bump(workspace: &Workspace, version: &str, date: &str) -> Result<()> {
     updated
 }
 
-fn parse(version: &str) -> Result<[u32; 3]> {
-    // Cargo accepts neither `+1` nor `01`.
-    let number = |part: &str| part.parse::<u32>().ok().filter(|number| number.to_string() == part);
-    let numbers: Option<Vec<u32>> = version.split('.').map(number).collect();
-    match numbers.as_deref() {
-        Some(&[major, minor, patch]) => Ok([major, minor, patch]),
+fn parse(version: &str) -> Result<Version> {
+    match Version::parse(version) {
+        Ok(parsed) if parsed.pre.is_empty() && parsed.build.is_empty() => Ok(parsed),
         _ => bail!("{version:?} is not a version; use the form VERSION=1.2.3"),
     }
 }

@@ -22,6 +22,11 @@ impl Minor {
     }
 }
 
+/// 30 for `v1.30`, `v1.30.2` and `Kubernetes v1.30.2+k3s1`.
+pub fn minor_number(version: &str) -> Option<u32> {
+    version.split('.').nth(1)?.parse().ok()
+}
+
 impl fmt::Display for Minor {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.0, self.1)

@@ -1,5 +1,5 @@
-//! We accept the same TLS servers and certificates as kubectl, and refuse the others with the same message. Each row
-//! runs both.
+//! We accept the same TLS servers and certificates as kubectl, and refuse the others with the same message, except for
+//! the rows in [`DIFFERENT`]. Each row runs both.
 
 #[path = "tls/clients.rs"]
 mod clients;
@@ -105,16 +105,17 @@ fn both(dir: &Path, cluster: &Value, user: &Value, vars: &[(&str, &str)]) -> [Ra
     [run(kubectl), run(Command::new(probe_path()))]
 }
 
-/// Asserts that both accept, or that both refuse with this message.
+/// The rows in which we differ from kubectl, with the message of our refusal. `docs/safety.md` names the differences.
+const DIFFERENT: &[(&str, Option<&str>)] = &[];
+
+/// Asserts that kubectl accepts, or refuses with this message, and that we do the same.
 fn compare(name: &str, [kubectl, ours]: &[Ran; 2], refused: Option<&str>) -> Result<(), String> {
-    let accepted = [kubectl.code == 0, ours.code == 0];
-    let right = match refused {
-        None => accepted == [true, true],
-        Some(words) => {
-            let said = [kubectl, ours].map(|ran| ran.stderr.replace("\\\"", "\"").contains(words));
-            accepted == [false, false] && said == [true, true]
-        }
+    let does = |ran: &Ran, refused: Option<&str>| match refused {
+        None => ran.code == 0,
+        Some(words) => ran.code != 0 && ran.stderr.replace("\\\"", "\"").contains(words),
     };
+    let different = DIFFERENT.iter().find(|(row, _)| *row == name);
+    let right: bool = does(kubectl, refused) && does(ours, different.map_or(refused, |(_, ours)| *ours));
     let [kubectl, ours] = [kubectl, ours].map(|ran| format!("{} {}", ran.code, ran.stderr.trim_end()));
     right
         .then_some(())

@@ -21,7 +21,7 @@ pub(super) struct Stored {
 
 impl Stored {
     pub fn read(own: &Reading) -> Option<Self> {
-        let minor: &str = own.ask("version", "kubelet")?.split('.').nth(1)?;
+        let minor: u32 = crate::about::minor_number(own.ask("version", "kubelet")?)?;
         let names: [String; 2] = ["kubelet-config".to_owned(), format!("kubelet-config-1.{minor}")];
         names.into_iter().find_map(|name| {
             let map = object(own, &format!("/api/v1/namespaces/kube-system/configmaps/{name}"))?;

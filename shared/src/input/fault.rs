@@ -1,4 +1,4 @@
-//! The errors of parsers in the words of people who edit the file: no Rust types, no options of a library.
+//! The errors of parsers with our limits, and without the values of the file, which can be secrets.
 
 use serde_yaml::{Error, MessageFormatter as _, UserMessageFormatter, budget::BudgetBreach};
 
@@ -15,12 +15,6 @@ pub fn of_yaml(error: &Error) -> String {
         Error::Budget { .. } | Error::AliasReplayLimitExceeded { .. } => {
             format!("it is too large: the limit is {MAX_VALUES} keys and values, with those that aliases repeat")
         }
-        Error::DuplicateMappingKey { key: Some(key), .. } => format!("the key `{key}` appears twice"),
-        Error::Unexpected { expected, .. } | Error::InvalidScalar { ty: expected, .. } => expectation(expected),
-        Error::NullIntoString { .. } => "a value is missing".to_owned(),
-        Error::ExternallyTaggedEnumExpectedScalarOrMapping { .. }
-        | Error::ExpectedStringKeyForExternallyTaggedEnum { .. }
-        | Error::UnexpectedValueForUnitEnumVariant { .. } => "expected one word".to_owned(),
         other => plain(&UserMessageFormatter.format_message(other)),
     };
     match error.location() {
@@ -32,7 +26,7 @@ pub fn of_yaml(error: &Error) -> String {
 /// A message of serde or of the YAML scanner.
 pub fn plain(message: &str) -> String {
     match message.rsplit_once(", expected ") {
-        Some((found, expected)) if found.starts_with("invalid ") => expectation(expected),
+        Some((found, expected)) if found.starts_with("invalid ") => format!("expected {expected}"),
         _ if message.contains("recursion limit") => too_deep(),
         _ => message.replace("unknown variant", "unknown value"),
     }
@@ -40,18 +34,4 @@ pub fn plain(message: &str) -> String {
 
 fn too_deep() -> String {
     format!("it is nested more than {MAX_DEPTH} levels deep")
-}
-
-fn expectation(expected: &str) -> String {
-    let plain = expected.split(' ').find_map(|word| match word {
-        "struct" | "map" | "mapping" => Some("keys with values"),
-        "sequence" | "tuple" => Some("a list"),
-        "string" | "scalar" => Some("a text"),
-        "bool" | "boolean" => Some("true or false"),
-        "u8" => Some("a number from 0 to 255"),
-        "u16" => Some("a number from 0 to 65535"),
-        "u32" | "u64" | "usize" | "i32" | "i64" => Some("a whole number"),
-        _ => None,
-    });
-    format!("expected {}", plain.unwrap_or(expected))
 }

@@ -13,6 +13,8 @@ use std::{
     sync::{Mutex, PoisonError},
 };
 
+use encoding_rs::UTF_8;
+
 pub use self::parse::{documents, first_document, json, typed};
 use crate::{Error, Exit, Result};
 
@@ -33,6 +35,10 @@ static PIPES: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
 /// # Errors
 /// The file is unreadable, or larger than [`MAX_MIB`].
 pub fn bytes(path: &Path) -> io::Result<Vec<u8>> {
+    Ok(UTF_8.decode(&raw(path)?).0.as_bytes().to_vec())
+}
+
+fn raw(path: &Path) -> io::Result<Vec<u8>> {
     if !is_pipe(path) {
         return content(File::open(path)?, MAX_MIB);
     }
@@ -50,7 +56,7 @@ pub fn bytes(path: &Path) -> io::Result<Vec<u8>> {
 /// # Errors
 /// Also if it is neither UTF-8 nor UTF-16.
 pub fn text(path: &Path) -> io::Result<String> {
-    as_text(bytes(path)?)
+    as_text(&raw(path)?)
 }
 
 /// As [`text`], for the value of a flag. `exit` is the exit code of the error.
@@ -63,7 +69,7 @@ pub fn read(path: &Path, exit: Exit) -> Result<String> {
 
 /// As [`text`], for a backup whose owner the caller has checked.
 pub(crate) fn backup(file: File) -> io::Result<String> {
-    as_text(content(file, MAX_BACKUP_MIB)?)
+    as_text(&content(file, MAX_BACKUP_MIB)?)
 }
 
 /// Whether another program cannot read the same content from this path.
@@ -100,31 +106,14 @@ fn content(file: File, max_mib: u64) -> io::Result<Vec<u8>> {
     if file.metadata()?.len() > limit || file.take(limit + 1).read_to_end(&mut read)? as u64 > limit {
         return Err(io::Error::other(format!("it is larger than {max_mib} MiB")));
     }
-    match read.as_slice() {
-        [0xff, 0xfe, rest @ ..] => from_utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => from_utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] => Ok(rest.to_vec()),
-        _ => Ok(read),
+    Ok(read)
+}
+
+fn as_text(bytes: &[u8]) -> io::Result<String> {
+    match UTF_8.decode(bytes) {
+        (text, _, false) => Ok(text.into_owned()),
+        (_, _, true) => Err(io::Error::other(
+            "it is not a text file in UTF-8 or UTF-16; save it as UTF-8",
+        )),
     }
-}
-
-fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> io::Result<Vec<u8>> {
-    let (pairs, []) = bytes.as_chunks::<2>() else {
-        return Err(not_text());
-    };
-    let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-    String::from_utf16(&units)
-        .map(String::into_bytes)
-        .map_err(|_| not_text())
-}
-
-fn as_text(bytes: Vec<u8>) -> io::Result<String> {
-    String::from_utf8(bytes)
-        .ok()
-        .filter(|text| !text.contains('\0'))
-        .ok_or_else(not_text)
-}
-
-fn not_text() -> io::Error {
-    io::Error::other("it is not a text file in UTF-8 or UTF-16; save it as UTF-8")
 }

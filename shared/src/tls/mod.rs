@@ -1,21 +1,12 @@
-//! TLS like kubectl and etcdctl: it accepts and rejects the same certificates as Go's `crypto/tls`, with the same
-//! messages.
+//! TLS for the API server and for etcd. rustls makes the connection and verifies certificates.
 //!
-//! rustls makes the connection. Its default verifier, webpki, has other rules than Go, so these modules replace it:
-//! [`chain`] for server certificates, [`mod@identity`] for client certificates, [`pem`] for files. [`signatures`]
-//! verifies with *ring*, and with the curves of RustCrypto that *ring* lacks.
+//! Real clusters need three things that its defaults lack: client certificates of version 1 ([`mod@identity`]), a server
+//! certificate that is itself listed as the CA ([`verifier`]), and keys of the curve P-521 ([`p521`]).
 
-mod certificate;
-mod chain;
-mod constraints;
-mod der;
 mod identity;
-mod names;
 mod p521;
-mod pem;
 mod refused;
 mod shown;
-mod signatures;
 mod system;
 #[cfg(all(test, unix))]
 mod tests;
@@ -48,7 +39,7 @@ impl Trust {
     /// The CAs of the system cannot be read.
     pub fn verifier(&self) -> Result<Arc<dyn ServerCertVerifier>> {
         Ok(match self {
-            Self::Roots(roots) => Arc::new(Verifier::trusting(roots.iter().cloned())),
+            Self::Roots(roots) => Arc::new(Verifier::trusting(roots)),
             Self::System => system::verifier()?,
             Self::Anyone => Arc::new(Verifier::Insecure),
         })
@@ -92,7 +83,7 @@ impl Tls {
 /// A client certificate and its key, from PEM.
 ///
 /// # Errors
-/// The error message of Go: `tls: private key does not match public key`.
+/// A message such as `tls: private key does not match public key`.
 pub fn identity(certificate: &[u8], key: &[u8]) -> std::result::Result<Arc<CertifiedKey>, String> {
     identity::read(certificate, key).map(Arc::new)
 }
@@ -100,17 +91,11 @@ pub fn identity(certificate: &[u8], key: &[u8]) -> std::result::Result<Arc<Certi
 /// CA certificates, from PEM. Invalid ones are skipped if there are others.
 ///
 /// # Errors
-/// The error message of client-go (`createErrorParsingCAData`) if there is none.
+/// There is no valid one.
 pub fn roots(text: &[u8]) -> std::result::Result<Vec<Vec<u8>>, String> {
-    let (good, bad): (Vec<_>, Vec<_>) = pem::certificates(text)
-        .into_iter()
-        .partition(|der| certificate::Certificate::parse(der).is_ok());
-    if !good.is_empty() {
-        return Ok(good);
+    let roots: Vec<Vec<u8>> = Shown::all(text).into_iter().map(|root| root.der).collect();
+    if roots.is_empty() {
+        return Err("no valid certificate in PEM format".to_owned());
     }
-    Err(match bad.first().map(|der| certificate::Certificate::parse(der)) {
-        Some(Err(why)) => format!("failed to parse certificate: {why}"),
-        _ if pem::blocks(text).is_empty() => "unable to parse bytes as PEM block".to_owned(),
-        _ => "no valid certificate authority data seen".to_owned(),
-    })
+    Ok(roots)
 }

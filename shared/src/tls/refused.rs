@@ -2,15 +2,16 @@
 
 use std::fmt;
 
-use rustls::{CertificateError, Error, OtherError};
-use std::sync::Arc;
+use jiff::Timestamp;
+use rustls::pki_types::UnixTime;
+use rustls::{CertificateError as Bad, Error};
 
 /// An invalid server certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refused {
     /// The reason.
     pub why: Why,
-    /// The message of Go: `failed to verify certificate: x509: ...`.
+    /// A message like that of kubectl: `failed to verify certificate: x509: ...`.
     pub words: String,
 }
 
@@ -32,30 +33,68 @@ pub enum Why {
 }
 
 impl Refused {
-    pub(super) fn new(why: Why, words: impl Into<String>) -> Self {
-        let words = words.into();
-        Self { why, words }
-    }
-
     /// The reason why a handshake failed, if it is the certificate.
     pub fn of(error: &Error) -> Option<Self> {
-        match error {
-            Error::InvalidCertificate(CertificateError::Other(other)) => other.0.downcast_ref::<Self>().cloned(),
-            _ => None,
+        let Error::InvalidCertificate(bad) = error else {
+            return None;
+        };
+        let (why, words) = explain(bad);
+        let words = format!("failed to verify certificate: x509: {words}");
+        Some(Self { why, words })
+    }
+}
+
+fn explain(bad: &Bad) -> (Why, String) {
+    const UNKNOWN: &str = "certificate signed by unknown authority";
+    const DATES: &str = "certificate has expired or is not yet valid";
+    let outside = |now: &UnixTime, side: &str, limit: &UnixTime| {
+        format!("{DATES}: current time {} is {side} {}", time(*now), time(*limit))
+    };
+    match bad {
+        Bad::UnknownIssuer => (Why::UnknownAuthority, UNKNOWN.to_owned()),
+        Bad::BadSignature => (
+            Why::UnknownAuthority,
+            format!("{UNKNOWN} (the CA of that name has another key, or an RSA key below 2048 bits)"),
+        ),
+        Bad::Expired => (Why::Expired, DATES.to_owned()),
+        Bad::ExpiredContext { time, not_after } => (Why::Expired, outside(time, "after", not_after)),
+        Bad::NotValidYet => (Why::NotYetValid, DATES.to_owned()),
+        Bad::NotValidYetContext { time, not_before } => (Why::NotYetValid, outside(time, "before", not_before)),
+        Bad::NotValidForName => (Why::WrongName, "certificate is not valid for this server".to_owned()),
+        Bad::NotValidForNameContext { expected, presented } => {
+            let names: Vec<&str> = presented.iter().map(|name| plain_name(name)).collect();
+            let names = if names.is_empty() {
+                "no name".to_owned()
+            } else {
+                names.join(", ")
+            };
+            (
+                Why::WrongName,
+                format!("certificate is valid for {names}, not {}", expected.to_str()),
+            )
         }
+        Bad::InvalidPurpose | Bad::InvalidPurposeContext { .. } => {
+            (Why::Usage, "certificate specifies an incompatible key usage".to_owned())
+        }
+        Bad::UnsupportedSignatureAlgorithmContext { .. }
+        | Bad::UnsupportedSignatureAlgorithmForPublicKeyContext { .. } => (
+            Why::Other,
+            "certificate is signed with an unsupported algorithm".to_owned(),
+        ),
+        Bad::Other(other) => (Why::Other, format!("certificate is not acceptable: {other}")),
+        other => (Why::Other, format!("certificate is not acceptable: {other}")),
     }
 }
 
-impl From<Refused> for Error {
-    fn from(refused: Refused) -> Self {
-        CertificateError::Other(OtherError(Arc::new(refused))).into()
-    }
+fn time(unix: UnixTime) -> Timestamp {
+    let seconds: i64 = unix.as_secs().try_into().unwrap_or(i64::MAX);
+    Timestamp::from_second(seconds).unwrap_or(Timestamp::MAX)
 }
 
-impl From<&str> for Refused {
-    fn from(words: &str) -> Self {
-        Self::new(Why::Other, words)
-    }
+/// `localhost` instead of `DnsName("localhost")`.
+fn plain_name(name: &str) -> &str {
+    let inside = name.split_once('(').and_then(|(_, rest)| rest.strip_suffix(')'));
+    inside.unwrap_or(name).trim_matches('"')
 }
 
 impl fmt::Display for Refused {
@@ -63,5 +102,3 @@ impl fmt::Display for Refused {
         to.write_str(&self.words)
     }
 }
-
-impl std::error::Error for Refused {}

@@ -1,9 +1,14 @@
 //! The content of a certificate, for checks outside of a handshake.
 
-use x509_parser::prelude::{FromDer as _, X509Certificate};
+use std::net::IpAddr;
+use std::time::Duration;
 
-use super::certificate::Certificate;
-use super::{names, pem};
+use rustls::CertificateError;
+use rustls::client::verify_server_name;
+use rustls::pki_types::pem::PemObject as _;
+use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use rustls::server::ParsedCertificate;
+use x509_parser::prelude::{FromDer as _, GeneralName, X509Certificate};
 
 /// A certificate of a server or from a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,23 +30,35 @@ pub struct Shown {
 impl Shown {
     /// Parses DER. Nothing if it is not a certificate.
     pub fn read(der: &[u8]) -> Option<Self> {
-        let certificate = Certificate::parse(der).ok()?;
-        let names = certificate.dns_names.iter().map(|name| (*name).to_owned());
-        let addresses = certificate.ip_addresses.iter().map(ToString::to_string);
+        let (&[], certificate) = X509Certificate::from_der(der).ok()? else {
+            return None;
+        };
+        let subject = certificate.subject();
+        let called = subject
+            .iter_common_name()
+            .last()
+            .into_iter()
+            .chain(subject.iter_organization());
+        let called = called
+            .filter_map(|name| name.as_str().ok())
+            .find(|name| !name.is_empty());
+        let names = certificate.subject_alternative_name().ok()?;
+        let names: &[GeneralName<'_>] = names.as_ref().map_or(&[], |names| &names.value.general_names);
+        let hosts = names.iter().filter_map(dns_name);
         Some(Self {
-            subject: certificate.called.clone(),
-            not_before: certificate.not_before,
-            not_after: certificate.not_after,
-            key: certificate.public_key.whole.to_vec(),
-            names: names.chain(addresses).collect(),
+            subject: called.map_or_else(|| format!("serial:{}", certificate.serial), str::to_owned),
+            not_before: certificate.validity().not_before.timestamp(),
+            not_after: certificate.validity().not_after.timestamp(),
+            key: certificate.public_key().raw.to_vec(),
+            names: hosts.chain(names.iter().filter_map(address)).collect(),
             der: der.to_vec(),
         })
     }
 
     /// All certificates in a PEM file. Everything else is skipped.
     pub fn all(text: &[u8]) -> Vec<Self> {
-        let all = pem::certificates(text);
-        all.iter().filter_map(|der| Self::read(der)).collect()
+        let all = CertificateDer::pem_slice_iter(text).flatten();
+        all.filter_map(|der| Self::read(&der)).collect()
     }
 
     /// The organizations of its subject, which Kubernetes takes as the groups of a user.
@@ -55,6 +72,43 @@ impl Shown {
 
     /// Whether its names match this host.
     pub fn is_for(&self, host: &str) -> bool {
-        Certificate::parse(&self.der).is_ok_and(|certificate| names::verify(&certificate, host).is_ok())
+        let der = CertificateDer::from(self.der.as_slice());
+        match (
+            ParsedCertificate::try_from(&der),
+            ServerName::try_from(host.trim_matches(['[', ']'])),
+        ) {
+            (Ok(certificate), Ok(name)) => verify_server_name(&certificate, &name).is_ok(),
+            _ => false,
+        }
     }
+
+    pub(super) fn check_dates(&self, time: UnixTime) -> Result<(), CertificateError> {
+        let unix = |seconds: i64| UnixTime::since_unix_epoch(Duration::from_secs(seconds.try_into().unwrap_or(0)));
+        let (not_before, not_after) = (unix(self.not_before), unix(self.not_after));
+        if time < not_before {
+            return Err(CertificateError::NotValidYetContext { time, not_before });
+        }
+        if time > not_after {
+            return Err(CertificateError::ExpiredContext { time, not_after });
+        }
+        Ok(())
+    }
+}
+
+fn dns_name(name: &GeneralName<'_>) -> Option<String> {
+    match name {
+        GeneralName::DNSName(name) => Some((*name).to_owned()),
+        _ => None,
+    }
+}
+
+fn address(name: &GeneralName<'_>) -> Option<String> {
+    let GeneralName::IPAddress(bytes) = *name else {
+        return None;
+    };
+    let address: IpAddr = match <[u8; 4]>::try_from(bytes) {
+        Ok(four) => four.into(),
+        Err(_) => <[u8; 16]>::try_from(bytes).ok()?.into(),
+    };
+    Some(address.to_canonical().to_string())
 }

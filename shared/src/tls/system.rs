@@ -35,6 +35,5 @@ pub(super) fn verifier() -> Result<Arc<dyn ServerCertVerifier>> {
     if let (true, Some(error)) = (found.certs.is_empty(), found.errors.first()) {
         return Err(Error::failed("cannot read the certificates of this machine").caused_by(error));
     }
-    let roots = found.certs.iter().map(|der| der.to_vec());
-    Ok(Arc::new(super::verifier::Verifier::trusting(roots)))
+    Ok(Arc::new(super::verifier::Verifier::trusting(&found.certs)))
 }

@@ -1,68 +1,50 @@
-//! The certificate verifier for rustls.
+//! Verifies the certificate of a server with rustls, and the dates of the CA, which rustls ignores.
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
+use rustls::crypto::{verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
-use rustls::{DigitallySignedStruct, Error, SignatureScheme};
+use rustls::server::ParsedCertificate;
+use rustls::{DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
 
-use super::certificate::Certificate;
-use super::{Refused, Why, chain, signatures};
+use super::Shown;
+use super::p521::ALGORITHMS;
 
 #[derive(Debug)]
 pub(super) enum Verifier {
-    /// Trusts certificates with a chain to one of these, by the rules of Go.
-    Roots(Vec<Root>),
-    /// `insecure-skip-tls-verify`: accepts any certificate for any name. As in Go, the server must have its key. Short
-    /// RSA keys cannot be verified here, so they are accepted without this check.
+    /// Trusts these certificates, and those with a chain to one of them.
+    Roots(Vec<Shown>),
+    /// `insecure-skip-tls-verify`: checks nothing.
     Insecure,
-}
-
-/// A root and its subject. Systems have hundreds, and only those with the right subject are parsed again.
-#[derive(Debug)]
-pub(super) struct Root {
-    der: Vec<u8>,
-    subject: Vec<u8>,
 }
 
 impl Verifier {
     /// Invalid roots are ignored.
-    pub(super) fn trusting(roots: impl IntoIterator<Item = Vec<u8>>) -> Self {
-        let read = |der: Vec<u8>| {
-            let subject = Certificate::parse(&der).ok()?.subject.to_vec();
-            Some(Root { der, subject })
-        };
-        Self::Roots(roots.into_iter().filter_map(read).collect())
-    }
-
-    fn verify_handshake(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signed: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        let key = parse(certificate)?.public_key;
-        if matches!(self, Self::Insecure) && !signatures::can_verify(key) {
-            return Ok(HandshakeSignatureValid::assertion());
-        }
-        signatures::verify_handshake(signed.scheme, key, message, signed.signature())
-            .map(|()| HandshakeSignatureValid::assertion())
-            .map_err(fault)
+    pub(super) fn trusting(roots: &[impl AsRef<[u8]>]) -> Self {
+        Self::Roots(roots.iter().filter_map(|der| Shown::read(der.as_ref())).collect())
     }
 }
 
-/// Go parses all certificates of a server, and rejects invalid ones.
-fn parse<'a>(der: &'a CertificateDer<'_>) -> Result<Certificate<'a>, Error> {
-    let certificate =
-        Certificate::parse(der).map_err(|why| fault(format!("failed to parse certificate from server: {why}")))?;
-    match signatures::rsa_bits(certificate.public_key) {
-        Some(bits) if bits > 8192 => Err(fault(
-            "server sent certificate containing RSA key larger than 8192 bits".to_owned(),
-        )),
-        _ => Ok(certificate),
+/// kubectl rejects an expired CA. If we accepted it, we would report a working cluster that kubectl cannot use.
+fn verify_chain(
+    leaf: &ParsedCertificate<'_>,
+    intermediates: &[CertificateDer<'_>],
+    roots: &[Shown],
+    now: UnixTime,
+) -> Result<(), Error> {
+    let signed_by = |roots: &[&Shown]| {
+        let mut store = RootCertStore::empty();
+        store.add_parsable_certificates(roots.iter().map(|root| root.der.as_slice().into()));
+        verify_server_cert_signed_by_trust_anchor(leaf, &store, intermediates, now, ALGORITHMS.all)
+    };
+    let (current, outdated): (Vec<&Shown>, Vec<&Shown>) = roots.iter().partition(|root| root.check_dates(now).is_ok());
+    let Err(error) = signed_by(&current) else {
+        return Ok(());
+    };
+    if let Some(root) = outdated.into_iter().find(|root| signed_by(&[root]).is_ok()) {
+        root.check_dates(now)?;
     }
-}
-
-fn fault(why: String) -> Error {
-    Refused::new(Why::Other, why).into()
+    Err(error)
 }
 
 impl ServerCertVerifier for Verifier {
@@ -74,24 +56,16 @@ impl ServerCertVerifier for Verifier {
         _ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let leaf = parse(end_entity)?;
         let Self::Roots(roots) = self else {
             return Ok(ServerCertVerified::assertion());
         };
-        let intermediates = intermediates.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
-        let is_asked = |root: &&Root| {
-            let mut issuers = std::iter::once(&leaf).chain(&intermediates).map(|child| child.issuer);
-            root.der == leaf.raw || issuers.any(|issuer| issuer == root.subject)
-        };
-        let roots = roots.iter().filter(is_asked);
-        let roots: Vec<_> = roots.filter_map(|root| Certificate::parse(&root.der).ok()).collect();
-        let now = i64::try_from(now.as_secs()).unwrap_or(i64::MAX);
-        chain::verify(&leaf, &intermediates, &roots, &server_name.to_str(), now)
-            .map(|()| ServerCertVerified::assertion())
-            .map_err(|refused| {
-                let words = format!("failed to verify certificate: {refused}");
-                Refused { words, ..refused }.into()
-            })
+        let leaf = ParsedCertificate::try_from(end_entity)?;
+        match roots.iter().find(|root| root.der == end_entity.as_ref()) {
+            Some(listed) => listed.check_dates(now)?,
+            None => verify_chain(&leaf, intermediates, roots, now)?,
+        }
+        verify_server_name(&leaf, server_name)?;
+        Ok(ServerCertVerified::assertion())
     }
 
     fn verify_tls12_signature(
@@ -100,7 +74,10 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.verify_handshake(message, certificate, signed)
+        match self {
+            Self::Roots(_) => verify_tls12_signature(message, certificate, signed, &ALGORITHMS),
+            Self::Insecure => Ok(HandshakeSignatureValid::assertion()),
+        }
     }
 
     fn verify_tls13_signature(
@@ -109,10 +86,13 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.verify_handshake(message, certificate, signed)
+        match self {
+            Self::Roots(_) => verify_tls13_signature(message, certificate, signed, &ALGORITHMS),
+            Self::Insecure => Ok(HandshakeSignatureValid::assertion()),
+        }
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        signatures::schemes()
+        ALGORITHMS.supported_schemes()
     }
 }

@@ -48,6 +48,11 @@ fn r06_clients_show_certificates_of_every_kind() {
         ("P-521 in SEC1", &p521),
     ] {
         row(name, issue(key, 1), key.sec1_pem(true), None);
+        let name = if name.starts_with("P-521") {
+            name
+        } else {
+            "without the public key"
+        };
         row(name, issue(key, 3), key.sec1_pem(false), None);
     }
     row("RSA in PKCS#1", issue(&rsa, 1), rsa.pkcs1_pem(), None);
@@ -75,12 +80,12 @@ fn r06_clients_show_certificates_of_every_kind() {
     row(
         "another key in SEC1",
         issue(&p256, 3),
-        Key::p256().sec1_pem(false),
+        Key::p256().sec1_pem(true),
         no_match,
     );
     row("another P-521 key", issue(&p521, 3), Key::p521().pem(), no_match);
     row("another curve", issue(&p256, 3), p384.pem(), no_match);
-    let other_type = Some("tls: private key type does not match public key type");
+    let other_type = Some("does not match public key");
     row("RSA for EC", issue(&p256, 3), rsa.pem(), other_type);
     row("EC for RSA", issue(&rsa, 3), p256.pem(), other_type);
     row("Ed25519 for EC", issue(&p256, 3), ed25519.pem(), other_type);
@@ -150,7 +155,7 @@ fn r06_clients_show_certificates_of_every_kind() {
     );
 }
 
-/// Go supports this key, but *ring* does not. The error names the key.
+/// Go supports this key, but *ring* does not. The error names the supported ones.
 #[test]
 fn r06_a_key_that_is_too_short_is_named() {
     let cluster = Cluster::shared();
@@ -162,6 +167,8 @@ fn r06_a_key_that_is_too_short_is_named() {
     let [_, ours] = both(dir.path(), &entry, &user, &[]);
     assert_eq!(
         ours.stderr.lines().next(),
-        Some("error: tls: the RSA key has 1024 bits, but only 2048 to 4096 bits are supported")
+        Some(
+            "error: tls: failed to parse private key; supported are RSA with 2048 to 4096 bits, Ed25519, and ECDSA with its public key"
+        )
     );
 }

@@ -60,9 +60,7 @@ fn r06_servers_are_trusted_as_kubectl_does() {
         &key,
         local,
         trusts(&certificate(&Spec::ca("ca").sign(&key, &key))),
-        Some(
-            "(possibly because of \"x509: ECDSA verification failure\" while trying to verify candidate authority certificate \"ca\")",
-        ),
+        Some(UNKNOWN),
     );
     let expired = changed(&|spec| spec.hours = (-48, -24));
     row("expired", vec![expired], &key, local, trusts(&ca), Some(EXPIRED));
@@ -129,14 +127,20 @@ fn r06_servers_are_trusted_as_kubectl_does() {
     );
     let neither = changed(&|spec| spec.purposes = Vec::new());
     row("no purposes", vec![neither], &key, local, trusts(&ca), None);
-    let other_name = changed(&|spec| spec.dns = vec!["elsewhere".to_owned(), "*.example".to_owned()]);
+    let other_name = changed(&|spec| {
+        spec.dns = vec![
+            "elsewhere".to_owned(),
+            "*.example.org".to_owned(),
+            "*.example".to_owned(),
+        ]
+    });
     row(
         "another host",
         vec![other_name.clone()],
         &key,
         "localhost",
         trusts(&ca),
-        Some("x509: certificate is valid for elsewhere, *.example, not localhost"),
+        Some("x509: certificate is valid for elsewhere, *.example.org, *.example, not localhost"),
     );
     let named = |name: &str| json!({"ca": ca.as_str(), "tls-server-name": name});
     row(
@@ -149,6 +153,14 @@ fn r06_servers_are_trusted_as_kubectl_does() {
     );
     row(
         "tls-server-name, a wildcard",
+        vec![other_name.clone()],
+        &key,
+        local,
+        named("a.example.org"),
+        None,
+    );
+    row(
+        "a wildcard with one label",
         vec![other_name.clone()],
         &key,
         local,
@@ -193,6 +205,8 @@ fn r06_servers_are_trusted_as_kubectl_does() {
         trusts(&ca),
         Some("x509: certificate relies on legacy Common Name field, use SANs instead"),
     );
+    let issued_ca = changed(&|spec| spec.ca = Some((true, None)));
+    row("issued with CA:TRUE", vec![issued_ca], &key, local, trusts(&ca), None);
     let critical = changed(&|spec| spec.critical = true);
     row(
         "critical extension",

@@ -19,10 +19,7 @@ impl Work<'_> {
             self.setting("kube-system", "kube-proxy", "kubeconfig.conf"),
         )?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        let minor: Option<u32> = text(&config["kubernetesVersion"])
-            .split('.')
-            .nth(1)
-            .and_then(|minor| minor.parse().ok());
+        let minor: Option<u32> = upkeep::about::minor_number(&text(&config["kubernetesVersion"]));
         if let Some(minor @ ..24) = minor
             && kubelet.is_null()
         {

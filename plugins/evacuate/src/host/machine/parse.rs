@@ -44,7 +44,7 @@ pub fn machine(output: &[u8]) -> Machine {
         mounts: text("mounts").lines().filter_map(mount).collect(),
         kubelet_folder: text("kubelet-folder"),
         needs_reboot: has("needs-reboot").then(|| text("needs-reboot") == "yes"),
-        kubeadm: text("kubeadm").split('.').nth(1).and_then(|minor| minor.parse().ok()),
+        kubeadm: upkeep::about::minor_number(&text("kubeadm")),
         has_crictl: has("crictl"),
         containers: text("containers").parse().ok(),
         lookalikes: lines("lookalikes"),
