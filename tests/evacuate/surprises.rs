@@ -1,7 +1,7 @@
 //! Ordinary cases in which a prediction must be true, and a refusal must have a way out.
 
 use serde_json::json;
-use testsupport::{Cluster, Node, Options, Shape};
+use testsupport::{Cluster, Options, Shape};
 
 use crate::{kit::evacuate, place::Place, scene};
 

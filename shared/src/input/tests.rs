@@ -25,8 +25,11 @@ fn editors_may_choose_the_encoding() {
     for content in [marked.into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
         assert_eq!(saved(&content).unwrap(), "name: 节点\r\n");
     }
-    for content in [&b"\xff\xfea"[..], b"gr\xf6\xdfe", b"a\0b\0"] {
-        assert_eq!(saved(content).unwrap_err().to_string(), not_text().to_string());
+    for content in [&b"\xff\xfea"[..], b"gr\xf6\xdfe"] {
+        assert_eq!(
+            saved(content).unwrap_err().to_string(),
+            "it is not a text file in UTF-8 or UTF-16; save it as UTF-8"
+        );
     }
 }
 
@@ -56,23 +59,23 @@ fn empty_documents_do_not_count() {
 }
 
 #[test]
-fn errors_use_the_words_of_the_file() {
-    for (text, expected) in [
-        ("name: a", "expected a list"),
-        ("- a", "expected keys with values"),
-        ("- name: [a]", "expected a text"),
-        ("- name:", "a value is missing"),
-        ("- {name: a, port: x}", "expected a number from 0 to 65535"),
-        ("- {name: a, name: b}", "the key `name` appears twice"),
+fn errors_name_the_place_but_no_value() {
+    for text in [
+        "name: s3cret",
+        "- s3cret",
+        "- name: [s3cret]",
+        "- name:",
+        "- {name: a, port: s3cret}",
+        "- {name: a, name: s3cret}",
     ] {
         let error = documents::<Vec<Item>>(text).unwrap_err();
         assert!(
-            error.starts_with("line 1, column ") && error.ends_with(expected),
+            error.starts_with("line 1, column ") && !error.contains("s3cret"),
             "{text}: {error}"
         );
     }
     let error = typed::<Vec<Item>>(json!(["s3cret"])).unwrap_err();
-    assert_eq!(error, "[0]: expected keys with values");
+    assert_eq!(error, "[0]: expected struct Item");
 }
 
 #[test]

@@ -9,6 +9,7 @@ mod refused;
 mod shown;
 mod system;
 #[cfg(all(test, unix))]
+#[allow(clippy::unwrap_used)]
 mod tests;
 mod verifier;
 

@@ -194,7 +194,8 @@ impl<'a> Line<'a> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::decide::{Doubt, finding::Level};
+    use crate::decide::Doubt;
+    use upkeep::finding::Level;
 
     fn row(node: &str, cni: &str, state: State) -> Row {
         Row {

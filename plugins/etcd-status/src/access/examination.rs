@@ -26,8 +26,10 @@ impl Examination<'_> {
             Self::Whole => Depth::Whole,
             Self::ProofsOr(depth) => depth,
         };
-        let mut view = View::default();
-        view.depth = depth;
+        let mut view = View {
+            depth,
+            ..View::default()
+        };
         if matches!(self, Self::ProofsOr(_)) {
             let diagnosis: Diagnosis = decide(facts);
             if diagnosis.margin.has_quorum() || facts.lacks_etcd() {

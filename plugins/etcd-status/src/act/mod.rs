@@ -12,6 +12,6 @@ mod usage;
 mod verify;
 
 pub use self::{
-    runner::{control_plane_lock, operate, operate_with, operate_within},
+    runner::{control_plane_lock, operate, operate_within},
     usage::usage,
 };

@@ -79,8 +79,10 @@ impl Runner<'_> {
             return None;
         };
         let (host, local) = (self.look.hosts.get(&step.member)?, self.local(&step.member)?);
-        let mut view = View::default();
-        view.depth = Depth::Proofs;
+        let view = View {
+            depth: Depth::Proofs,
+            ..View::default()
+        };
         let (view, pace): (View, u32) = (health::of_node(&view, local), local.control_plane.health.pace);
         Some(Watch::new(host.clone(), links.clone(), view, pace))
     }

@@ -89,8 +89,10 @@ impl Runner<'_> {
         let restarts = nodes.iter().map(async |node| {
             let host = self.access.host(node)?;
             let local = machines::look(host.clone(), LIMIT).await.machine.local.ok()?;
-            let mut view = View::default();
-            view.depth = Depth::Units;
+            let view = View {
+                depth: Depth::Units,
+                ..View::default()
+            };
             let swap: Swap = examine(&host, &[], &view).await.ok()?.swap;
             let will_return: bool =
                 local.is_root && local.kubelet == "active" && swap == Swap::Harmless && !local.has_expired_kubelet();

@@ -126,7 +126,7 @@ impl Operation {
             Self::Update(..) => "update",
             Self::Replace(..) => "replace",
             Self::Defrag(_) => "defrag",
-            Self::Recover | Self::Restore { .. } => "recover",
+            Self::Recover { .. } | Self::Restore { .. } => "recover",
         }
     }
 
@@ -135,7 +135,7 @@ impl Operation {
         match self {
             Self::Remove(name) | Self::Promote(name) | Self::Update(name, _) | Self::Replace(name, _) => Some(name),
             Self::Add(new) | Self::AddLearner(new) => Some(&new.name),
-            Self::MoveLeader(_) | Self::Defrag(_) | Self::Recover | Self::Restore { .. } => None,
+            Self::MoveLeader(_) | Self::Defrag(_) | Self::Recover { .. } | Self::Restore { .. } => None,
         }
     }
 }

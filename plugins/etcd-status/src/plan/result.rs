@@ -12,7 +12,7 @@ const RECOVERED: [&str; 6] = ["M1", "M12", "L1", "C1", "C3", "C5"];
 impl Operation {
     pub(crate) fn is_recovery(&self) -> bool {
         match self {
-            Self::Recover | Self::Restore { .. } => true,
+            Self::Recover { .. } | Self::Restore { .. } => true,
             Self::MoveLeader(_)
             | Self::Remove(_)
             | Self::Add(_)

@@ -187,9 +187,11 @@ impl<'a> Target<'a> {
     }
 
     async fn diagnose(&self, pod_failure: Option<String>) -> Result<Diagnosis> {
-        let mut view = View::default();
-        view.pod_failure = pod_failure;
-        view.pruning = self.pruning.clone();
+        let mut view = View {
+            pod_failure,
+            pruning: self.pruning.clone(),
+            ..View::default()
+        };
         if self.scene.node.is_some() {
             view.tests_pod = self.work.drain.dry_run == DryRun::None
                 && self.work.node_pods().check_possible(&self.scene.name).await.is_ok();

@@ -155,31 +155,31 @@ impl Client {
                     peer_urls: vec![url],
                     is_learner: true,
                 };
-                self.change("/etcdserverpb.Cluster/MemberAdd", request).await
+                self.call_once("/etcdserverpb.Cluster/MemberAdd", request).await
             }
-            Request::Remove(id) => self.change("/etcdserverpb.Cluster/MemberRemove", member(id)).await,
-            Request::Promote(id) => self.change("/etcdserverpb.Cluster/MemberPromote", member(id)).await,
+            Request::Remove(id) => self.call_once("/etcdserverpb.Cluster/MemberRemove", member(id)).await,
+            Request::Promote(id) => self.call_once("/etcdserverpb.Cluster/MemberPromote", member(id)).await,
             Request::Update(id, url) => {
                 let request = wire::MemberRequest {
                     id: id.0,
                     peer_urls: vec![url],
                 };
-                self.change("/etcdserverpb.Cluster/MemberUpdate", request).await
+                self.call_once("/etcdserverpb.Cluster/MemberUpdate", request).await
             }
-            Request::MoveLeader(id) => self.change("/etcdserverpb.Maintenance/MoveLeader", member(id)).await,
-            Request::Defragment => self.change("/etcdserverpb.Maintenance/Defragment", ()).await,
+            Request::MoveLeader(id) => self.call_once("/etcdserverpb.Maintenance/MoveLeader", member(id)).await,
+            Request::Defragment => self.call_once("/etcdserverpb.Maintenance/Defragment", ()).await,
             Request::Compact(revision) => {
                 let request = wire::CompactionRequest {
                     revision,
                     physical: true,
                 };
-                self.change("/etcdserverpb.KV/Compact", request).await
+                self.call_once("/etcdserverpb.KV/Compact", request).await
             }
             Request::Disarm => self.disarm().await,
-            Request::Put(key) => self.change("/etcdserverpb.KV/Put", named(key)).await,
-            Request::Delete(key) => self.change("/etcdserverpb.KV/DeleteRange", named(key)).await,
-            Request::AddRole(name) => self.change("/etcdserverpb.Auth/RoleAdd", named(name)).await,
-            Request::DeleteRole(name) => self.change("/etcdserverpb.Auth/RoleDelete", named(name)).await,
+            Request::Put(key) => self.call_once("/etcdserverpb.KV/Put", named(key)).await,
+            Request::Delete(key) => self.call_once("/etcdserverpb.KV/DeleteRange", named(key)).await,
+            Request::AddRole(name) => self.call_once("/etcdserverpb.Auth/RoleAdd", named(name)).await,
+            Request::DeleteRole(name) => self.call_once("/etcdserverpb.Auth/RoleDelete", named(name)).await,
             Request::Roles => self.ask("/etcdserverpb.Auth/RoleList", ()).await.map(Reply::of_roles),
             Request::Keys(key, limit) => {
                 let request = wire::RangeRequest {
@@ -194,7 +194,7 @@ impl Client {
         }
     }
 
-    async fn change(&self, path: &'static str, request: impl Message + 'static) -> Result<Reply, Fault> {
+    async fn call_once(&self, path: &'static str, request: impl Message + 'static) -> Result<Reply, Fault> {
         self.ask(path, request).await.map(|()| Reply::default())
     }
 
@@ -210,7 +210,7 @@ impl Client {
                 member_id: id.0,
                 alarm: 1,
             };
-            self.change("/etcdserverpb.Maintenance/Alarm", request).await?;
+            self.call_once("/etcdserverpb.Maintenance/Alarm", request).await?;
         }
         Ok(Reply::default())
     }

@@ -1,9 +1,6 @@
 //! Deletes the agent of a CNI that no pod uses any more, while it still has its permissions.
 
-use std::{
-    cell::Cell,
-    time::{Duration, Instant},
-};
+use std::time::{Duration, Instant};
 
 use kube::api::PropagationPolicy;
 use upkeep::{

@@ -83,7 +83,7 @@ pub fn version(text: &str) -> Result<String, String> {
 }
 
 pub fn sandboxes(text: &str) -> Result<Vec<Sandbox>, String> {
-    let sandboxes = decode::<Pods>(text)?.items.into_iter().map(|pod| {
+    let sandboxes = cri_answer::<Pods>(text)?.items.into_iter().map(|pod| {
         let Metadata { name, uid, namespace } = pod.metadata.unwrap_or_default();
         Sandbox {
             id: pod.id,
