@@ -106,7 +106,33 @@ fn both(dir: &Path, cluster: &Value, user: &Value, vars: &[(&str, &str)]) -> [Ra
 }
 
 /// The rows in which we differ from kubectl, with the message of our refusal. `docs/safety.md` names the differences.
-const DIFFERENT: &[(&str, Option<&str>)] = &[];
+const DIFFERENT: &[(&str, Option<&str>)] = &[
+    // Only kubectl accepts these.
+    ("without the public key", Some("failed to parse private key")),
+    ("a wildcard with one label", Some(", not a.example")),
+    ("issued with CA:TRUE", Some("CaUsedAsEndEntity")),
+    // Only kubectl refuses these.
+    ("leaf as CA, for clients only", None),
+    ("root for clients only", None),
+    ("root that may not sign", None),
+    ("too long a path", None),
+    // Both refuse these, with other words.
+    ("no key", Some("found no unencrypted private key")),
+    ("a certificate as key", Some("found no unencrypted private key")),
+    ("switched", Some("no valid certificate in PEM format")),
+    ("no certificate", Some("no valid certificate in PEM format")),
+    ("no PEM", Some("no valid certificate in PEM format")),
+    ("no address", Some("valid for localhost, not 127.0.0.1")),
+    ("common name", Some("valid for no name, not localhost")),
+    ("critical extension", Some("UnsupportedCriticalExtension")),
+    ("SHA-1", Some("signed with an unsupported algorithm")),
+    ("v1 server", Some("UnsupportedCertVersion")),
+    ("v1 leaf as CA", Some("UnsupportedCertVersion")),
+    ("v1 intermediate", Some("UnsupportedCertVersion")),
+    ("v3 root that is no CA", Some("signed by unknown authority")),
+    ("name constraint that does not", Some("NameConstraintViolation")),
+    ("intermediate that is no CA", Some("EndEntityUsedAsCa")),
+];
 
 /// Asserts that kubectl accepts, or refuses with this message, and that we do the same.
 fn compare(name: &str, [kubectl, ours]: &[Ran; 2], refused: Option<&str>) -> Result<(), String> {

@@ -8,7 +8,7 @@ use rustls::client::verify_server_name;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
-use x509_parser::prelude::{FromDer as _, GeneralName, X509Certificate};
+use x509_parser::prelude::{FromDer as _, GeneralName, X509Certificate, X509Version};
 
 /// A certificate of a server or from a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -80,6 +80,12 @@ impl Shown {
             (Ok(certificate), Ok(name)) => verify_server_name(&certificate, &name).is_ok(),
             _ => false,
         }
+    }
+
+    /// Certificates of version 1 cannot say whether they belong to a CA, and count as one.
+    pub(super) fn is_ca(&self) -> bool {
+        X509Certificate::from_der(&self.der)
+            .is_ok_and(|(_, parsed)| parsed.is_ca() || parsed.version() == X509Version::V1)
     }
 
     pub(super) fn check_dates(&self, time: UnixTime) -> Result<(), CertificateError> {

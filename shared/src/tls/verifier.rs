@@ -1,4 +1,4 @@
-//! Verifies the certificate of a server with rustls, and the dates of the CA, which rustls ignores.
+//! Verifies the certificate of a server with rustls, and what rustls ignores of a root: its dates, and that it is a CA.
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
@@ -25,7 +25,8 @@ impl Verifier {
     }
 }
 
-/// kubectl rejects an expired CA. If we accepted it, we would report a working cluster that kubectl cannot use.
+/// kubectl rejects an expired CA. If we accepted it, we would report a working cluster that kubectl cannot use. A listed
+/// server certificate must not vouch for others.
 fn verify_chain(
     leaf: &ParsedCertificate<'_>,
     intermediates: &[CertificateDer<'_>],
@@ -37,7 +38,10 @@ fn verify_chain(
         store.add_parsable_certificates(roots.iter().map(|root| root.der.as_slice().into()));
         verify_server_cert_signed_by_trust_anchor(leaf, &store, intermediates, now, ALGORITHMS.all)
     };
-    let (current, outdated): (Vec<&Shown>, Vec<&Shown>) = roots.iter().partition(|root| root.check_dates(now).is_ok());
+    let (current, outdated): (Vec<&Shown>, Vec<&Shown>) = roots
+        .iter()
+        .filter(|root| root.is_ca())
+        .partition(|root| root.check_dates(now).is_ok());
     let Err(error) = signed_by(&current) else {
         return Ok(());
     };
