@@ -142,7 +142,6 @@ fn what_somebody_else_did_stays() {
       "kind": "Uncordon",
       "version": 2,
       "dryRun": "none",
-      "exitCode": 4,
       "nodes": [
         {
           "name": "told-else-a",
@@ -154,7 +153,8 @@ fn what_somebody_else_did_stays() {
           ],
           "reason": "no annotation says that an evacuation cordoned it"
         }
-      ]
+      ],
+      "exitCode": 4
     }
     --- stderr
     Warning: node/told-else-a stays cordoned, because no annotation says that an evacuation cordoned it; 'kubectl uncordon told-else-a' uncordons it

@@ -80,7 +80,7 @@ fn c02_uncordons_for_real() {
     assert_eq!(place.cordoned_by(), None);
     assert!(!scene::is_locked(place.cluster(), &place.node));
     // Without the flag the node stays cordoned.
-    let ran = place.evacuate(&GIVE_UP[..2]).expect(5);
+    let ran = place.evacuate(&GIVE_UP[..3]).expect(5);
     assert!(!ran.stdout.contains("uncordoned"), "{}", ran.text());
     assert!(place.is_cordoned());
 }

@@ -107,7 +107,7 @@ fn b22_a_node_with_attached_volumes_is_not_removed() {
     let attachment = Attachment::held(&ns, &a);
     // Without the wait, the volume is still attached at the end.
     let ran = evacuate(cluster, &[&a, "--delete", "--yes", "--wait-detach=false"]).expect(4);
-    assert_run!(wherever(&ran), @"
+    assert_run!(wherever(&ran), @r"
     node/b22-a cordoned
     evicting pod b22/db-HASH
     pod/db-HASH evicted
@@ -115,6 +115,7 @@ fn b22_a_node_with_attached_volumes_is_not_removed() {
     --- stderr
     Warning: the kubelet of node/b22-a is running: when it restarts, it registers the node again, without the cordon
       hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
+    Note: ReplicaSet b22/db has only one replica, so it is down until its replacement is Ready: b22/db-HASH
     error: node/b22-a is drained, but was not deleted: volumes are still attached to it: b22
     b22-a: drained, but not deleted in TIME; 1 pod gone: WHERE; volumes still attached: b22
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b22-a --uncordon' to restore it

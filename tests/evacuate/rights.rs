@@ -74,7 +74,7 @@ fn rights_to_empty() {
     place.ns.wait_pods_ready(1);
     let user = user(place.cluster(), "rbac-empty", &["look", "lock", "empty"]);
     let shown = kit::run(place.command(&user, &["--dry-run=server"])).expect(0);
-    assert_run!(shown, @"
+    assert_run!(shown, @r"
     node/rbac-empty-a cordoned (server dry run)
     evicting pod rbac-empty/web-HASH (server dry run)
     node/rbac-empty-a drained (server dry run)
@@ -82,18 +82,18 @@ fn rights_to_empty() {
     node/rbac-empty-a: 1 pod leaves
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     rbac-empty   web-HASH   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of rbac-empty/web: rbac-empty/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment rbac-empty/web has only one replica, so it is down until its replacement is Ready: rbac-empty/web-HASH
     Note: the run takes at most 30s (the longest grace period, of pod rbac-empty/web-HASH)
     --- exit Some(0)
     ");
     let ran = kit::run(place.command(&user, &["--exclude-lb"])).expect(0);
-    assert_run!(wherever(&ran), @"
+    assert_run!(wherever(&ran), @r"
     node/rbac-empty-a cordoned
     evicting pod rbac-empty/web-HASH
     pod/web-HASH evicted
     node/rbac-empty-a drained
     --- stderr
+    Note: Deployment rbac-empty/web has only one replica, so it is down until its replacement is Ready: rbac-empty/web-HASH
     rbac-empty-a: drained in TIME; 1 pod gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate rbac-empty-a --uncordon'
     --- exit Some(0)

@@ -214,18 +214,14 @@ fn saved_or_not_begun() {
         &["--force", "--dry-run=server"],
     ];
     let said = cases.map(|args| evacuate(&place, nowhere, args).expect(3).text());
-    assert_text!(said.concat(), @"
+    assert_text!(said.concat(), @r"
     --- stderr
     error: refused to evacuate savex-a; nothing was changed
-      cause: cannot save backups in SAVED
-      cause: No such file or directory (os error 2)
-      hint: set XDG_STATE_HOME to a writable folder
+      cause: cannot save backups in SAVED: /dev/null is writable by all users (mode 0666); set XDG_STATE_HOME to a folder that only you can write to
     --- exit Some(3)
     --- stderr
     error: refused to evacuate savex-a; nothing was changed
-      cause: cannot save backups in SAVED
-      cause: No such file or directory (os error 2)
-      hint: set XDG_STATE_HOME to a writable folder
+      cause: cannot save backups in SAVED: /dev/null is writable by all users (mode 0666); set XDG_STATE_HOME to a folder that only you can write to
     --- exit Some(3)
     --- stderr
     node/savex-a: 1 pod leaves
@@ -234,9 +230,7 @@ fn saved_or_not_begun() {
     Warning: deleting Pods that declare no controller: savex/alone
     Note: the run takes at most 30s (the longest grace period, of pod savex/alone)
     error: refused to evacuate savex-a; nothing was changed
-      cause: cannot save backups in SAVED
-      cause: No such file or directory (os error 2)
-      hint: set XDG_STATE_HOME to a writable folder
+      cause: cannot save backups in SAVED: /dev/null is writable by all users (mode 0666); set XDG_STATE_HOME to a folder that only you can write to
     --- exit Some(3)
     --- stderr
     node/savex-a: 1 pod leaves
@@ -245,9 +239,7 @@ fn saved_or_not_begun() {
     Warning: deleting Pods that declare no controller: savex/alone
     Note: the run takes at most 30s (the longest grace period, of pod savex/alone)
     error: refused to evacuate savex-a; nothing was changed
-      cause: cannot save backups in SAVED
-      cause: No such file or directory (os error 2)
-      hint: set XDG_STATE_HOME to a writable folder
+      cause: cannot save backups in SAVED: /dev/null is writable by all users (mode 0666); set XDG_STATE_HOME to a folder that only you can write to
     --- exit Some(3)
     ");
     place.assert_untouched();

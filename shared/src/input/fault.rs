@@ -26,6 +26,7 @@ pub fn of_yaml(error: &Error) -> String {
 /// A message of serde or of the YAML scanner.
 pub fn plain(message: &str) -> String {
     match message.rsplit_once(", expected ") {
+        Some((_, expected)) if expected.starts_with("struct ") => "expected keys with values".to_owned(),
         Some((found, expected)) if found.starts_with("invalid ") => format!("expected {expected}"),
         _ if message.contains("recursion limit") => too_deep(),
         _ => message.replace("unknown variant", "unknown value"),

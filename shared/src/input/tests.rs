@@ -75,7 +75,7 @@ fn errors_name_the_place_but_no_value() {
         );
     }
     let error = typed::<Vec<Item>>(json!(["s3cret"])).unwrap_err();
-    assert_eq!(error, "[0]: expected struct Item");
+    assert_eq!(error, "[0]: expected keys with values");
 }
 
 #[test]

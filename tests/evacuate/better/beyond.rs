@@ -57,7 +57,7 @@ fn b28_replacements_that_do_not_come_end_the_run() {
     pod/web-0 evicted
     --- stderr
     Warning: the last Ready replicas of StatefulSet b28x/api, StatefulSet b28x/web fit on no other node: this run empties every node (b28x/api-0, b28x/web-0)
-      hint: add a node; --require-room refuses such an outage
+      hint: add a node
     error: node/b28x-a is drained, but replacement pods are not Ready: 1 pod of StatefulSet b28x/web
     error: unable to drain node "b28x-b": not started: replacements for pods of an earlier node are not Ready
     Warning: StatefulSet b28x/web has no Ready pod: pod web-0 gets no node: REASONS
@@ -209,7 +209,7 @@ fn b31_rights_that_are_only_nice_to_have_are_named_and_not_needed() {
     let config = cluster.user_kubeconfig("b31", &rights(&all));
     let mark = cluster.audit().mark();
     let ran = run(command_with(cluster, &config, &[&a])).expect(0);
-    assert_text!(sorted(&ran.stderr).join("\n"), @"
+    assert_text!(sorted(&ran.stderr).join("\n"), @r"
       hint: after the maintenance, run 'kubectl evacuate b31-a --uncordon'
     Warning: cannot create Events: not allowed
     Warning: cannot list endpointslices.discovery.k8s.io, so evacuate may evict the last backend of a webhook or an API: not allowed
@@ -222,6 +222,7 @@ fn b31_rights_that_are_only_nice_to_have_are_named_and_not_needed() {
     Warning: cannot watch pods, so evacuate lists them every 2s
     Warning: this run cannot write a Lease in namespace kube-public (not allowed), so it locks the node with an annotation; the Role kubectl-evacuate-lock gives this permission
     b31-a: drained in TIME; 2 pods gone: 2 to b31-b
+    node/b31-a: waiting for another Ready pod of StatefulSet b31/web, for up to 5m
     ");
     let sent = evictions(&ns, mark);
     assert_eq!(sent.values().flatten().collect::<Vec<_>>(), [&201, &201], "{sent:?}");

@@ -188,7 +188,7 @@ fn b27_a_node_that_someone_uncordons_is_left_alone() {
     evicting pod b27/slow-0
     --- stderr
     Warning: the last Ready replica of StatefulSet b27/slow fits on no other node: this run empties every node (b27/slow-0)
-      hint: add a node; --require-room refuses such an outage
+      hint: add a node
     error: unable to drain node "b27-a": another user or controller uncordoned it
     b27-a: not drained in TIME; 0 pods gone; 1 pod remaining
     NODE   REMAINING POD   STATE   REASON
@@ -222,7 +222,7 @@ fn b32_a_pod_that_arrives_between_check_and_cordon_forbids_the_work() {
     node/b32-a uncordoned
     --- stderr
     Warning: the last Ready replica of ReplicaSet b32/web fits on no other node: this run empties every node (b32/web-HASH)
-      hint: add a node; --require-room refuses such an outage
+      hint: add a node
     error: unable to drain node "b32-a": pod b32/late arrived after the checks: it declares no controller (use --force to override)
     b32-a: not drained in TIME; 0 pods gone; 2 pods remaining
     NODE   REMAINING POD   STATE   REASON

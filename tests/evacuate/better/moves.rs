@@ -109,12 +109,11 @@ fn b10_a_pod_that_tolerates_the_cordon_comes_back_and_is_reported_once() {
         let warned = ran.stderr.lines().filter(|line| line.starts_with(&about));
         assert_eq!(warned.count(), 1, "{}", ran.text());
     }
-    assert_run!(in_any_order(&ran), @"
+    assert_run!(in_any_order(&ran), @r#"
     evicting pod b10/agent-HASH
     evicting pod b10/agent-HASH
     evicting pod b10/agent-HASH
     node/b10-a cordoned
-    node/b10-a drained
     pod/agent-HASH evicted
     pod/agent-HASH evicted
     pod/agent-HASH evicted
@@ -124,14 +123,15 @@ fn b10_a_pod_that_tolerates_the_cordon_comes_back_and_is_reported_once() {
     Warning: pod b10/agent-HASH came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
     Warning: pod b10/agent-HASH came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
     Warning: pod b10/agent-HASH came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
-    b10-a: partly drained in TIME; 3 pods gone: 3 to b10-a; still on it: 3 pods that came back
+    error: unable to drain node "b10-a": 3 pods came back to it; change the workload, or leave its pods out with --pod-selector
+    b10-a: not drained in TIME; 3 pods gone: 3 to b10-a
+      hint: it stays cordoned; re-run to continue, or 'kubectl evacuate b10-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON
     b10-a   b10/agent-HASH   Returned   it came back
     b10-a   b10/agent-HASH   Returned   it came back
     b10-a   b10/agent-HASH   Returned   it came back
-      hint: after the maintenance, run 'kubectl evacuate b10-a --uncordon'
-    --- exit Some(0)
-    ");
+    --- exit Some(4)
+    "#);
 }
 
 #[test]

@@ -203,7 +203,6 @@ fn b25_yaml_says_what_json_says_and_a_refusal_is_a_document_too() {
       "version": 2,
       "dryRun": "none",
       "outcome": "refused",
-      "exitCode": 3,
       "nodes": [
         {
           "name": "b25r-a",
@@ -261,7 +260,8 @@ fn b25_yaml_says_what_json_says_and_a_refusal_is_a_document_too() {
           ],
           "evidence": "the run takes at most 30s (the longest grace period, of pod b25r/bare)"
         }
-      ]
+      ],
+      "exitCode": 3
     }
     --- stderr
     error: refused to evacuate b25r-a; nothing was changed

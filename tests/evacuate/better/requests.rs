@@ -105,7 +105,7 @@ fn b06_a_429_without_a_cause_is_throttling_and_no_budget() {
     );
     // If evacuate took the response for a blocking budget, this flag would end the run.
     let ran = gate.run(&[&a, "--on-blocked=fail"]).expect(0);
-    assert_run!(in_any_order(&wherever(&ran)), @"
+    assert_run!(in_any_order(&wherever(&ran)), @r"
     evicting pod b06/web-0
     evicting pod b06/web-1
     node/b06-a cordoned
@@ -113,6 +113,7 @@ fn b06_a_429_without_a_cause_is_throttling_and_no_budget() {
     pod/web-0 evicted
     pod/web-1 evicted
     --- stderr
+    Warning: the API server is throttling requests (429); retrying in 1s
     Warning: the API server is throttling requests (429); retrying in 1s
     Warning: the API server is throttling requests (429); retrying in 1s
     b06-a: drained in TIME; 2 pods gone: WHERE

@@ -60,18 +60,16 @@ pub fn budgets(cluster: &Cluster) {
     let message = "found no controllers for pod \"lost\"";
     budget(&ns, "lost", selects("lost"), Some([0, 0, 0]), uncounted(message));
     // Budgets are sorted by their UIDs.
-    assert_text!(sorted(&shown(cluster, &["pdb-a"]).stderr).join("\n"), @"
-      hint: after the eviction, each workload is unavailable until its replacement is Ready
+    assert_text!(sorted(&shown(cluster, &["pdb-a"]).stderr).join("\n"), @r"
       hint: evacuate saves it first, and then shows how to restore it
       hint: narrow its selector to pods of Deployments, ReplicaSets or StatefulSets; or re-run with --on-blocked=wait to wait until that is done
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=DURATION
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
       hint: widen its selector to all pods of these controllers, or set minAvailable to a number; or re-run with --on-blocked=wait to wait until that is done
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
+    Note: 3 workloads have only one replica, so each is down until its replacement is Ready: pdb/failed-0, pdb/more-0, pdb/stale-0
     Note: budget pdb/stale (minAvailable 1) has changed, and the disruption controller has not processed it yet: pdb/stale-0
-    Note: the drain affects the only Ready replica of 3 workloads: pdb/failed, pdb/more, pdb/stale (pdb/failed-0, pdb/more-0, pdb/stale-0)
     Note: the run can take longer than 30s (the longest grace period, of pod pdb/failed-0), because budgets allow only some evictions at a time and a blocked pod may never be allowed to leave
-    Note: this run evicts all 3 Ready replicas of pdb/part: pdb/part-0, pdb/part-1, pdb/part-2
+    Note: this run evicts all Ready replicas of StatefulSet pdb/part, and the last one waits for a Ready replacement: pdb/part-0, pdb/part-1, pdb/part-2
     Refused: budget pdb/failed (minAvailable 50%) can never allow the eviction of this pod: the disruption controller cannot count its pods: it went wrong (pdb/failed-0)
     Refused: budget pdb/more (minAvailable 5) can never allow the eviction of this pod: minAvailable 5 needs more pods than the 1 that the budget selects (pdb/more-0)
     Refused: budget pdb/part (maxUnavailable 1) can never allow the eviction of this pod: maxUnavailable 1 is calculated from the 3 replicas of its controllers, but the budget selects only 1 (pdb/part-0)
@@ -110,7 +108,7 @@ pub fn budgets(cluster: &Cluster) {
         let policy = format!("--on-blocked={policy}");
         evacuate(cluster, &["short-a", &policy, "--dry-run=client"]).text()
     });
-    assert_text!(said.concat(), @"
+    assert_text!(said.concat(), @r"
     --- stderr
     node/short-a: 2 pods cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
@@ -119,8 +117,6 @@ pub fn budgets(cluster: &Cluster) {
     budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Refused: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: re-run without --on-blocked=fail to wait until the budget allows it; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
-    Note: the drain affects the only Ready replica of pdb-short/short: pdb-short/short-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
     Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
     error: refused to evacuate short-a; nothing was changed
     --- exit Some(3)
@@ -133,8 +129,6 @@ pub fn budgets(cluster: &Cluster) {
     budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Warning: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: evacuate waits until the budget allows it; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
-    Note: the drain affects the only Ready replica of pdb-short/short: pdb-short/short-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
     Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
     Note: node/short-a would wait: 2 pods would stay on it until their budgets allow the eviction
     --- exit Some(0)
@@ -150,8 +144,6 @@ pub fn budgets(cluster: &Cluster) {
     budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Warning: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: evacuate deletes pods blocked for 5m (sooner if --timeout is close), bypassing the budget; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
-    Note: the drain affects the only Ready replica of pdb-short/short: pdb-short/short-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
     Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
     Note: --on-blocked=delete-after first asks for confirmation; --yes confirms
     --- exit Some(0)

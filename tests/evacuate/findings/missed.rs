@@ -34,7 +34,7 @@ pub fn missed(cluster: &Cluster) {
         }
         ran.text()
     });
-    assert_text!(said.concat(), @"
+    assert_text!(said.concat(), @r"
     node/one cordoned (dry run)
     evicting pod one/all0-0 (dry run)
     evicting pod one/all0-1 (dry run)
@@ -66,10 +66,8 @@ pub fn missed(cluster: &Cluster) {
       hint: the node may never be empty; remove the toleration, or scale down
     Warning: 1 pod uses hostPath volumes, whose data stays on the node: one/path0-0
       hint: the replacement sees the directories of its new node
-    Note: this run evicts all 2 Ready replicas of one/all0: one/all0-0, one/all0-1
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
-    Note: the drain affects the only Ready replica of one/only0: one/only0-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: this run evicts all Ready replicas of StatefulSet one/all0, and the last one waits for a Ready replacement: one/all0-0, one/all0-1
+    Note: StatefulSet one/only0 has only one replica, so it is down until its replacement is Ready: one/only0-0
     Note: the run can take longer than 30s (the longest grace period, of pod one/all0-0), because finalizers block the deletion of pods
     --- exit Some(0)
     node/two cordoned (dry run)
@@ -121,10 +119,8 @@ pub fn missed(cluster: &Cluster) {
       hint: the node may never be empty; remove the toleration, or scale down
     Warning: 2 pods use hostPath volumes, whose data stays on the node: two/path0-0, two/path1-0
       hint: the replacement sees the directories of its new node
-    Note: this run evicts all Ready replicas of 2 workloads: two/all0 (2), two/all1 (2) (two/all0-0, two/all0-1, two/all1-0, two/all1-1)
-      hint: they have no budget, so all can be down together; add a budget, or spread them over nodes
-    Note: the drain affects the only Ready replica of 2 workloads: two/only0, two/only1 (two/only0-0, two/only1-0)
-      hint: after the eviction, each workload is unavailable until its replacement is Ready
+    Note: this run evicts all Ready replicas of 2 workloads, and the last one waits for a Ready replacement: two/all0-0, two/all0-1, two/all1-0, two/all1-1
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: two/only0-0, two/only1-0
     Note: the run can take longer than 30s (the longest grace period, of pod two/all0-0), because finalizers block the deletion of pods
     --- exit Some(0)
     ");

@@ -91,7 +91,7 @@ pub fn plans(cluster: &Cluster) {
         run(&["--dry-run", "--reason=disk swap", "--exclude-lb"]),
         run(&["--dry-run=client", "--order=priority", "--timeout=20s"]),
     ];
-    assert_text!(said.concat(), @"
+    assert_text!(said.concat(), @r"
     node/plan-a cordoned (dry run)
     node/plan-b cordoned (dry run)
     evicting pod plan/web-a-0 (dry run)
@@ -110,8 +110,7 @@ pub fn plans(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     plan   web-b-0   evict   30s   fits on 1 node
     plan   web-b-first-0   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of 2 workloads: plan/web-a, plan/web-b (plan/web-a-0, plan/web-b-0)
-      hint: after the eviction, each workload is unavailable until its replacement is Ready
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: plan/web-a-0, plan/web-b-0
     Note: the run takes at most 60s (the longest grace periods of the nodes, one after another; pod plan/web-a-0 has the longest)
     Note: the label node.kubernetes.io/exclude-from-external-load-balancers removes the node from external load balancers
     Note: an annotation, conditions and an Event of the node show the reason: disk swap
@@ -133,8 +132,7 @@ pub fn plans(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     plan   web-b-0   evict   30s   fits on 1 node
     plan   web-b-first-0   evict   30s   fits on 1 node
-    Note: the drain affects the only Ready replica of 2 workloads: plan/web-a, plan/web-b (plan/web-a-0, plan/web-b-0)
-      hint: after the eviction, each workload is unavailable until its replacement is Ready
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: plan/web-a-0, plan/web-b-0
     Note: the run takes at most 2m (the longest grace periods of all priorities, one after another; pod plan/web-a-0 has the longest); --timeout ends it after TIME
     --- exit Some(0)
     ");

@@ -40,7 +40,7 @@ pub fn webhooks(cluster: &Cluster) {
             hook("x.eviction-autoscaler.azure.com", "guard", "Ignore"),
         ]}),
     );
-    assert_run!(shown(cluster, &["hooks-a"]), @"
+    assert_run!(shown(cluster, &["hooks-a"]), @r"
     node/hooks-a cordoned (dry run)
     evicting pod hooks/web-0 (dry run)
     node/hooks-a drained (dry run)
@@ -64,8 +64,7 @@ pub fn webhooks(cluster: &Cluster) {
       hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: webhook x.eviction-autoscaler.azure.com intercepts evictions: the eviction autoscaler scales up workloads that a budget blocks (changers)
       hint: evacuate retries an eviction that a webhook denies, as it does with budgets
-    Note: the drain affects the only Ready replica of hooks/web: hooks/web-0
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: StatefulSet hooks/web has only one replica, so it is down until its replacement is Ready: hooks/web-0
     Note: the run takes at most 30s (the longest grace period, of pod hooks/web-0)
     --- exit Some(0)
     ");

@@ -95,6 +95,7 @@ fn r05_a_node_whose_annotations_are_at_their_limit() {
     pod/slow-HASH evicted
     node/r05-full-a drained
     --- stderr
+    Note: Deployment r05-full/slow has only one replica, so it is down until its replacement is Ready: r05-full/slow-HASH
     Warning: evacuate can cordon node/r05-full-a only without annotations, because the server refuses them: Node "r05-full-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-full-a', then 'kubectl evacuate r05-full-a --uncordon', which removes only the conditions
     r05-full-a: drained in TIME; 1 pod gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate r05-full-a --uncordon'
@@ -290,7 +291,6 @@ fn r05_a_denied_cordon_is_found_before_anything_is_changed() {
       "version": 2,
       "dryRun": "none",
       "outcome": "failed",
-      "exitCode": 1,
       "nodes": [
         {
           "name": "r05-denied-a",
@@ -314,7 +314,8 @@ fn r05_a_denied_cordon_is_found_before_anything_is_changed() {
           "subjects": [],
           "evidence": "cannot cordon node/r05-denied-a: nodes \"r05-denied-a\" is forbidden: ValidatingAdmissionPolicy 'r05-no-cordon' with binding 'r05-no-cordon' denied request: r05-no-cordon says no"
         }
-      ]
+      ],
+      "exitCode": 1
     }
     --- stderr
     error: unable to drain node "r05-denied-a": cannot cordon it: nodes "r05-denied-a" is forbidden: ValidatingAdmissionPolicy 'r05-no-cordon' with binding 'r05-no-cordon' denied request: r05-no-cordon says no

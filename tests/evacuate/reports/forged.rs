@@ -122,7 +122,6 @@ fn r47_a_forged_cordon_is_not_lifted_with_many_others() {
       "kind": "Uncordon",
       "version": 2,
       "dryRun": "none",
-      "exitCode": 4,
       "nodes": [
         {
           "name": "r47-bulk-a",
@@ -147,7 +146,8 @@ fn r47_a_forged_cordon_is_not_lifted_with_many_others() {
           "removed": [],
           "reason": "node/r47-bulk-q: annotations say that an evacuation has set its cordon (of run RUN), but this machine has no record that you did this"
         }
-      ]
+      ],
+      "exitCode": 4
     }
     --- stderr
     node/r47-bulk-a: removed conditions DrainInProgress, Drained

@@ -230,7 +230,7 @@ fn r10_running_jobs_finish_and_the_rest_is_evicted_at_once() {
     live.wait_for("pod/web-0 evicted");
     assert!(place.ns.pods_on(&place.node).contains(&pod), "{}", live.said());
     let ran = live.finish().expect(0);
-    assert_run!(wherever(&ran), @"
+    assert_run!(wherever(&ran), @r"
     node/r10-a cordoned
     evicting pod r10/web-0
     pod/web-0 evicted
@@ -238,6 +238,7 @@ fn r10_running_jobs_finish_and_the_rest_is_evicted_at_once() {
     pod/import-HASH evicted
     node/r10-a drained
     --- stderr
+    Note: StatefulSet r10/web has only one replica, so it is down until its replacement is Ready: r10/web-0
     node/r10-a: waiting for 1 Job to finish: r10/import
     r10-a: drained in TIME; 2 pods gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate r10-a --uncordon'

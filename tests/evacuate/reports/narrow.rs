@@ -232,7 +232,7 @@ fn r11_a_node_empties_itself() {
         .expect(3)
         .says("you cannot list the pods of other nodes");
     let shown = kit::run(place.command(&kubelet, &["--dry-run=server", "--allow-outage"])).expect(0);
-    assert_run!(shown, @"
+    assert_run!(shown, @r"
     node/r11-a cordoned (server dry run)
     evicting pod r11/web-HASH (server dry run)
     evicting pod r11/web-HASH (server dry run)
@@ -242,6 +242,8 @@ fn r11_a_node_empties_itself() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r11   web-HASH   evict   30s   unknown: cannot list nodes
     r11   web-HASH   evict   30s   unknown: cannot list nodes
+    Warning: the last Ready replicas of Deployment r11/web may be on these nodes, and you cannot list the pods of other nodes to wait for a replacement: r11/web-HASH, r11/web-HASH
+      hint: ask for permission to list pods in all namespaces
     Warning: cannot list replicasets.apps, so evacuate assumes that their pods are re-created: not allowed
     Warning: cannot list nodes, pods of other nodes, so evacuate cannot determine whether the pods fit on other nodes: not allowed
     Warning: cannot list validatingwebhookconfigurations.admissionregistration.k8s.io, so evacuate does not check webhooks that review evictions or new pods: not allowed

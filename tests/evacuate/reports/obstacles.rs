@@ -72,7 +72,9 @@ fn a_database_on_a_local_disk_goes_down_by_name() {
     let place: Place = place("local");
     database(&place, disk(&place.ns, HOST, &place.node));
     let obstacle: &str = "the volume of its claim data (kubernetes.io/hostname=local-a) excludes local-b";
-    let preview: String = one_screen(&place, &["--dry-run=client"], 3);
+    place.evacuate(&["--dry-run=client"]).expect(3);
+    // A terminal can answer the question.
+    let preview: String = one_screen(&place, &["--dry-run=client"], 0);
     assert!(preview.contains("StatefulSet local/db fits on no other node") && preview.contains("--allow-outage"));
     assert_eq!(preview.matches("claim data").count(), 1, "{preview}");
     assert!(one_screen(&place, &["--require-room"], 3).contains(obstacle));

@@ -181,7 +181,7 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     place.assert_untouched();
 
     // A dry run shows it, and does not report the node as drained.
-    let shown = evacuate(&["--dry-run=client"]).expect(0);
+    let shown = evacuate(&["--dry-run=client", "--allow-outage"]).expect(0);
     assert_run!(shown, @"
     node/r01-pinned-a cordoned (dry run)
     --- stderr
@@ -199,7 +199,7 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     ");
 
     // While nothing happens, the run prints how long the pod has been blocked.
-    let mut live = Live::start(place.command(&user, &[]));
+    let mut live = Live::start(place.command(&user, &["--allow-outage"]));
     live.wait_for("20s");
     // The operator stops the daemon.
     place.ns.scale("apps/v1/Deployment", "osd", 0);

@@ -180,7 +180,7 @@ fn r12_the_longest_grace_period_is_said_before_and_durations_are_human() {
     ");
     let ran = place.evacuate(&["--timeout=2s"]).expect(5);
     ran.says("6d23h");
-    assert_run!(in_any_order(&wherever(&ran)), @"
+    assert_run!(in_any_order(&wherever(&ran)), @r"
     evicting pod r12g/db-0
     evicting pod r12g/slow-0
     node/r12g-a cordoned
@@ -188,6 +188,7 @@ fn r12_the_longest_grace_period_is_said_before_and_durations_are_human() {
     --- stderr
     Warning: the run takes at most 7d (the longest grace period, of pod r12g/slow-0); --timeout ends it after TIME
       hint: use --grace-period to give pods less time to stop, or --timeout to limit the run
+    Note: 2 workloads have only one replica, so each is down until its replacement is Ready: r12g/db-0, r12g/slow-0
     r12g-a: not drained in TIME; 1 pod gone: WHERE; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or 'kubectl evacuate r12g-a --uncordon' to restore it
     NODE   REMAINING POD   STATE   REASON

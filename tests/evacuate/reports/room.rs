@@ -114,7 +114,7 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
     let status = json!({"status": {"containerStatuses": [{"name": "app", "image": "app", "imageID": "", "ready": true, "restartCount": 0,
         "state": {"running": {}}, "resources": {"requests": {"cpu": "3", "memory": "1Gi"}}, "allocatedResources": {"cpu": "1", "memory": "1Gi"}}]}});
     ns.cluster().patch_status("v1/Pod", ns.name(), "shrinks", status);
-    let shown = evacuate(&a, &["--dry-run=client"]);
+    let shown = evacuate(&a, &["--dry-run=client", "--allow-outage"]);
     assert_run!(shown, @"
     node/r07-resize-a cordoned (dry run)
     evicting pod r07-resize/web-HASH (dry run)
@@ -128,7 +128,7 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
     Note: the run takes at most 30s (the longest grace period, of pod r07-resize/web-HASH)
     --- exit Some(0)
     ");
-    evacuate(&a, &[]);
+    evacuate(&a, &["--allow-outage"]);
     let why = unschedulable(&ns);
     assert!(why.contains("Insufficient cpu"), "{why}");
     evacuate(&a, &["--uncordon"]);
@@ -149,7 +149,7 @@ fn r07_labels_of_namespaces() {
     ns.deployment("web", 1, &Shape::new().spec(json!({"affinity": affinity})));
     ns.wait_pods_ready(2);
     let shown = kit::evacuate(cluster, &[&a, "--dry-run=client", "--allow-outage"]).expect(0);
-    assert_run!(shown, @"
+    assert_run!(shown, @r"
     node/r07-names-a cordoned (dry run)
     evicting pod r07-names/web-HASH (dry run)
     node/r07-names-a drained (dry run)
@@ -158,13 +158,13 @@ fn r07_labels_of_namespaces() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r07-names   web-HASH   evict   30s   proven impossible
     Warning: the last Ready replica of Deployment r07-names/web fits on no other node: its podAntiAffinity (app=hermit) excludes r07-names-b (r07-names/web-HASH)
-      hint: add a node, or make that rule preferred instead of required; --require-room refuses such an outage
+      hint: add a node, or make that rule preferred instead of required; if an autoscaler can add a node, re-run with --surge
     Note: the run takes at most 30s (the longest grace period, of pod r07-names/web-HASH)
     --- exit Some(0)
     ");
     let user = cluster.user_kubeconfig("r07-names", &crate::scene::rights(&[]));
     let ran = kit::run(kit::command_with(cluster, &user, &[&a, "--dry-run=client"])).expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/r07-names-a cordoned (dry run)
     evicting pod r07-names/web-HASH (dry run)
     node/r07-names-a drained (dry run)
@@ -173,8 +173,7 @@ fn r07_labels_of_namespaces() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r07-names   web-HASH   evict   30s   unknown: cannot read the labels of namespaces
     Warning: cannot list namespaces, so evacuate cannot determine whether the pods fit on other nodes: not allowed
-    Note: the drain affects the only Ready replica of r07-names/web: r07-names/web-HASH
-      hint: after the eviction, the workload is unavailable until its replacement is Ready
+    Note: Deployment r07-names/web has only one replica, so it is down until its replacement is Ready: r07-names/web-HASH
     Note: the run takes at most 30s (the longest grace period, of pod r07-names/web-HASH)
     --- exit Some(0)
     ");

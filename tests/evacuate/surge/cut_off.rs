@@ -91,7 +91,6 @@ fn surge_that_was_cut_off_is_undone_on_the_way_back() {
       "kind": "Uncordon",
       "version": 2,
       "dryRun": "none",
-      "exitCode": 0,
       "nodes": [
         {
           "name": "surge-back-a",
@@ -112,7 +111,8 @@ fn surge_that_was_cut_off_is_undone_on_the_way_back() {
           },
           "undone": true
         }
-      ]
+      ],
+      "exitCode": 0
     }
     --- stderr
     deployment.apps surge-back/web: its surge is undone
@@ -177,7 +177,6 @@ fn surge_that_was_cut_off_and_may_not_be_undone() {
       "kind": "Uncordon",
       "version": 2,
       "dryRun": "none",
-      "exitCode": 1,
       "nodes": [],
       "surges": [
         {
@@ -190,7 +189,8 @@ fn surge_that_was_cut_off_and_may_not_be_undone() {
           "undone": false,
           "reason": "cannot remove annotations from its pods: pods \"web-HASH\" is forbidden: User \"surge-may-not\" cannot patch resource \"pods\" in API group \"\" in the namespace \"surge-may-not\""
         }
-      ]
+      ],
+      "exitCode": 1
     }
     --- stderr
     Warning: pod surge-may-not/web-HASH has the annotation kubectl-upkeep/surge-mark from an earlier --surge, but the original number of replicas is unknown: check that its Deployment and autoscaler are not scaled up, then remove the annotation from the pod
