@@ -60,7 +60,7 @@ test-all: ## Run all tests: also the long ones, 100,000 random cases and Velero 
 	@code=0; for part in "test TEST=--" test-random test-ignored; do $(MAKE) --no-print-directory $$part || code=$$?; done; exit $$code
 
 test-random: cargo
-	@UPKEEP_ORDERS=100000 $(CARGO) test --locked --profile random --lib -p kubectl-evacuate -p kubectl-etcd-status -- engine:: plan::
+	@UPKEEP_ORDERS=100000 $(CARGO) test --locked --profile random --lib -p upkeep-drain -p upkeep-etcd -- engine:: plan::
 
 # One at a time, because a cluster needs the whole machine.
 test-ignored: cargo
@@ -97,7 +97,7 @@ platforms: cargo ## Type-check the plugins and their unit tests for macOS and Wi
 	rustup target add $(TARGETS)
 	for profile in dev test; do \
 		TARGET_CC=true TARGET_AR=true $(CARGO) check --locked --profile $$profile --lib --bins \
-			$(PACKAGES) -p upkeep -p upkeep-cni -p upkeep-etcd $(addprefix --target ,$(TARGETS)) || exit; \
+			$(PACKAGES) -p upkeep -p upkeep-cni -p upkeep-drain -p upkeep-etcd -p upkeep-node $(addprefix --target ,$(TARGETS)) || exit; \
 	done
 
 # Chosen scenarios, and another version beside the current one: make bench BENCH="110 nodes" BEFORE=FOLDER TIMES=20

@@ -9,10 +9,10 @@ use std::{
 use regex::Regex;
 
 /// The rooms from the ground up. Rooms of one line do not know each other; each may use all that are below.
-const EVACUATE: &[&[&str]] = &[
+const DRAIN: &[&[&str]] = &[
     &["facts"],
     &["rules"],
-    &["gather", "engine", "cli"],
+    &["gather", "engine"],
     &["preflight"],
     &["drive", "render"],
     &["uncordon", "confirm", "leftovers"],
@@ -20,9 +20,8 @@ const EVACUATE: &[&[&str]] = &[
     &["time"],
     &["plan"],
     &["roll"],
-    &["host"],
-    &["run"],
 ];
+const EVACUATE: &[&[&str]] = &[&["options"], &["cli", "host"], &["run"]];
 const FINALIZE: &[&[&str]] = &[
     &["facts", "words", "exit"],
     &["knowledge", "bypass"],
@@ -50,14 +49,31 @@ const CNI_PURGE: &[&[&str]] = &[
     &["replace"],
     &["run"],
 ];
-const ETCD_STATUS: &[&[&str]] = &[
+const ETCD: &[&[&str]] = &[
+    &["id", "version", "wire", "exposition", "histogram", "vars"],
+    &["members", "metrics"],
+    &["quorum", "snapshot"],
+    &["gate", "client"],
+    &["whatif"],
     &["facts", "advisories", "options"],
     &["gather", "decide"],
-    &["catalogue", "whatif", "plan"],
-    &["render"],
-    &["cli", "access"],
-    &["hosts", "act"],
-    &["run"],
+    &["plan"],
+    &["report", "access"],
+    &["act"],
+];
+const ETCD_STATUS: &[&[&str]] = &[&["catalogue", "whatif"], &["render"], &["cli"], &["hosts"], &["run"]];
+
+/// Each crate, and the shared crates that its product code may use besides `upkeep`. None may use a plugin.
+const CRATES: &[(&str, &[&str])] = &[
+    ("shared", &[]),
+    ("shared/node", &[]),
+    ("shared/drain", &[]),
+    ("shared/cni", &["node"]),
+    ("shared/etcd", &["node"]),
+    ("plugins/evacuate", &["cni", "drain", "etcd", "node"]),
+    ("plugins/cni-purge", &["cni", "drain", "node"]),
+    ("plugins/etcd-status", &["etcd", "node"]),
+    ("plugins/finalize", &[]),
 ];
 
 /// `use` trees and paths that begin in this crate, as `crate::..`. `module` is the path of the file.
@@ -160,6 +176,26 @@ fn no_import_runs_up() {
     assert_eq!(breaches("../shared/cni", CNI), BTreeSet::new());
     assert_eq!(breaches("cni-purge", CNI_PURGE), BTreeSet::new());
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
+    assert_eq!(breaches("../shared/drain", DRAIN), BTreeSet::new());
+    assert_eq!(breaches("../shared/etcd", ETCD), BTreeSet::new());
+}
+
+#[test]
+fn no_plugin_is_the_library_of_another() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let own = Regex::new(r"(?m)^(?:upkeep-|kubectl-)([\w-]+)").unwrap();
+    for (folder, allowed) in CRATES {
+        let manifest: String = std::fs::read_to_string(root.join(folder).join("Cargo.toml")).unwrap();
+        let tables = manifest
+            .split("\n[")
+            .filter(|table| table.lines().next().is_some_and(is_for_the_product));
+        let used = tables.flat_map(|table| own.captures_iter(table).map(|found| found.extract::<1>().1[0]));
+        assert_eq!(used.collect::<Vec<&str>>(), *allowed, "{folder}");
+    }
+}
+
+fn is_for_the_product(table: &str) -> bool {
+    table.ends_with("dependencies]") && !table.ends_with("dev-dependencies]")
 }
 
 /// The command line is resolved once: only the room that starts the work sees it, and the others get `Options`.
@@ -186,16 +222,16 @@ fn only_one_room_sees_the_command_line() {
 fn rooms_that_decide_read_no_clock() {
     let plugins = Path::new(env!("CARGO_MANIFEST_DIR")).join("../plugins");
     let rooms = [
-        "evacuate/src/rules",
-        "evacuate/src/engine",
-        "evacuate/src/preflight",
+        "../shared/drain/src/rules",
+        "../shared/drain/src/engine",
+        "../shared/drain/src/preflight",
         "evacuate/src/host/decide",
         "finalize/src/diagnose",
         "finalize/src/ladder",
         "finalize/src/scan",
         "../shared/cni/src/decide",
-        "etcd-status/src/decide",
-        "etcd-status/src/plan",
+        "../shared/etcd/src/decide",
+        "../shared/etcd/src/plan",
     ];
     let is_test = Regex::new(r"/(tests|sim|random)\b").unwrap();
     let reads_clock = |file: &PathBuf| {

@@ -13,16 +13,16 @@ join() { # name, files
 		sed -n '/r#"/,/^"#/p' shared/src/ssh/sections.rs | sed 's/.*r#"//; $d'
 		# shared/src/machine generates the real ones.
 		echo "cri_request() { method='' request=''; }; installer_marks=''"
-		cat shared/src/machine/{common,runtime}.sh shared/src/images/images.sh "${@:2}"
+		cat shared/src/machine/{common,runtime}.sh shared/src/machine/images.sh "${@:2}"
 	} >"$joined/$1.sh"
 }
 
 join evacuate plugins/evacuate/src/host/machine/{main,read,act}.sh
 join traffic shared/src/ssh/frame/login.sh plugins/evacuate/src/host/machine/traffic.sh
-join etcd-read plugins/etcd-status/src/gather/machines/{processes,kubeconfig,control_plane,read}.sh
-join etcd-act plugins/etcd-status/src/{gather/machines/{processes,kubeconfig},act/certificates,act/node}.sh
-join health-read shared/src/health/read.sh
-join health-repair shared/src/health/repair.sh
+join etcd-read shared/etcd/src/gather/machines/{processes,kubeconfig,control_plane,read}.sh
+join etcd-act shared/etcd/src/{gather/machines/{processes,kubeconfig},act/certificates,act/node}.sh
+join health-read shared/node/src/health/read.sh
+join health-repair shared/node/src/health/repair.sh
 join cni-gather shared/cni/src/gather/node/gather.sh
 join cni-apply shared/cni/src/act/node/apply.sh
 join cni-survey plugins/cni-purge/src/survey/survey.sh

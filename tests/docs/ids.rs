@@ -54,7 +54,7 @@ fn is_explained(id: &str, explained: &BTreeSet<String>) -> bool {
 
 #[test]
 fn findings_of_evacuate_are_explained() {
-    let code = sources(&root().join("plugins/evacuate/src"));
+    let code = sources(&root().join("plugins/evacuate/src")) + &sources(&root().join("shared/drain/src"));
     let explained = explained(EVACUATE, "\n## Findings\n");
     let ids = found(r#"(?:\bid: |Finding::\w+\(\s*)"([a-z0-9-]+)""#, &code);
     assert!(ids.len() > 40, "{ids:?}");
@@ -70,11 +70,11 @@ fn findings_of_evacuate_are_explained() {
 
 #[test]
 fn faults_of_a_node_are_explained() {
-    let code = sources(&root().join("shared/src/health"));
+    let code = sources(&root().join("shared/node/src/health"));
     let mut values = found(r#"(?:Cause::new\(\s*|\bid: )"([a-z-]+)""#, &code);
     values.extend(found(
         r"(?m)^- id: (\S+)",
-        &read("shared/src/health/causes/messages.yaml"),
+        &read("shared/node/src/health/causes/messages.yaml"),
     ));
     values.extend(["id", "outlook", "lasts", "crashes", "settles", "open"].map(str::to_owned));
     assert_eq!(explained(EVACUATE, "\n## Faults\n"), values);
@@ -82,7 +82,7 @@ fn faults_of_a_node_are_explained() {
 
 #[test]
 fn states_of_evacuate_are_explained() {
-    let code = read("plugins/evacuate/src/engine/states.rs");
+    let code = read("shared/drain/src/engine/states.rs");
     let states = found(r"(?m)^        ([A-Z][A-Za-z]+),$", &code);
     assert!(states.len() > 20, "{states:?}");
     assert_eq!(explained(EVACUATE, "\n## States\n"), states);

@@ -3,7 +3,6 @@
 use std::{cell::RefCell, rc::Rc};
 
 use clap::FromArgMatches as _;
-use evacuate::{Allowed, NodeState, Options, Plan, Roll, Run, Then};
 use futures::{FutureExt as _, future::LocalBoxFuture};
 use testsupport::{Cluster, Shape};
 use upkeep::{
@@ -14,6 +13,7 @@ use upkeep::{
     report::ObjRef,
     ui::Ui,
 };
+use upkeep_drain::{Allowed, NodeState, Options, Plan, Roll, Run, Then};
 
 use crate::{place::Place, scene};
 
@@ -61,7 +61,7 @@ fn connected<T>(place: &Place, work: impl AsyncFnOnce(&Connection, &Ui) -> upkee
 /// Plans and runs an evacuation. `look` sees the plan.
 fn run(place: &Place, options: Options, then: Option<Rc<dyn Then>>, look: impl FnOnce(&Plan)) -> Run {
     connected(place, async |connection, ui| {
-        let plan = evacuate::plan(connection, options, ui).await?;
+        let plan = upkeep_drain::plan(connection, options, ui).await?;
         look(&plan);
         plan.confirm(ui).await?;
         plan.run(ui, then).await
@@ -115,7 +115,7 @@ fn a_step_of_the_caller_on_each_empty_node() {
 
     let options = Options { yes: true, ..options };
     let exit = connected(&place, async |connection, ui| {
-        evacuate::restore(connection, &options, ui).await
+        upkeep_drain::restore(connection, &options, ui).await
     });
     assert_eq!(exit, Exit::Done);
     assert!(!scene::is_cordoned(place.cluster(), &place.node));
@@ -126,7 +126,7 @@ fn run_enforces_the_dry_run_and_the_refusals() {
     let place = Place::new("outside-safe");
     place.ns.pod("bare", &Shape::new().on(&place.node));
     place.ns.wait_pods_ready(1);
-    let exit = |dry_run: evacuate::DryRun, force: bool| {
+    let exit = |dry_run: upkeep::args::DryRun, force: bool| {
         connected(&place, async |connection, ui| {
             let options = Options {
                 names: vec![place.node.clone()],
@@ -137,12 +137,12 @@ fn run_enforces_the_dry_run_and_the_refusals() {
                 },
                 ..Options::default()
             };
-            let ran = evacuate::plan(connection, options, ui).await?.run(ui, None).await;
+            let ran = upkeep_drain::plan(connection, options, ui).await?.run(ui, None).await;
             Ok(ran.map_or_else(|error| error.exit(), |run| run.exit))
         })
     };
-    assert_eq!(exit(evacuate::DryRun::Client, true), Exit::Done);
-    assert_eq!(exit(evacuate::DryRun::None, false), Exit::Refused);
+    assert_eq!(exit(upkeep::args::DryRun::Client, true), Exit::Done);
+    assert_eq!(exit(upkeep::args::DryRun::None, false), Exit::Refused);
     assert!(!place.is_cordoned());
     assert_eq!(place.ns.pods_on(&place.node), ["bare"]);
 }
@@ -162,7 +162,7 @@ fn a_failed_roll_says_which_node_stays_cordoned() {
             pods: None,
             keeps_cordons: false,
         };
-        let run = Maintenance::new(&ui, evacuate::DryRun::None);
+        let run = Maintenance::new(&ui, upkeep::args::DryRun::None);
         let step = async |_: &str| Err(upkeep::Error::failed("no route to its host"));
         let work = async { roll.run(run.begin(None).await?.unwrap(), &ui, "not empty", step).await };
         Ok(run.run(work).await.unwrap_err())

@@ -187,10 +187,10 @@ fn explain_to_a_program() {
         offline(&[&args[..2], &[&own]].concat()).expect(0);
     }
     std::fs::write(&file, "kind: Something\n").unwrap();
-    assert_run!(offline(&[&args[..2], &[&own]].concat()).expect(2), @"
+    assert_run!(offline(&[&args[..2], &[&own]].concat()).expect(2), @r"
     --- stderr
     error: cannot use TMP/own.yaml: it is not a list of finalizers
-      cause: line 1, column 1: expected a list
+      cause: line 1, column 1: expected sequence start
       hint: see https://github.com/kubectl-upkeep/kubectl-upkeep/tree/main/plugins/finalize/knowledge#readme
     --- exit Some(2)
     ");

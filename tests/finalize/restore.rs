@@ -252,19 +252,12 @@ fn r53_nothing_is_saved_below_a_folder_of_others() {
     let state = dir.path().join("state").display().to_string();
     let mut command = command(scene.cluster, &["cm/a", "-n", "open-state", "--force-up-to=strip"]);
     command.env("XDG_STATE_HOME", &state);
-    assert_steps!(run(command), @"
-    configmap open-state/a has been Terminating for TIME: 1 cause holds it
-    * configmap open-state/a waits for an unknown controller to remove its finalizer example.com/cleanup
-        finalizer owner unknown
-        hint: according to managedFields, testbed added the finalizer TIME ago
-        hint: no workload or Lease is named testbed
-        possible steps:
-          strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
+    assert_steps!(run(command), @r"
     --- stderr
     taking step strip: configmap open-state/a: remove example.com/cleanup
-    Warning: cannot save backups in SAVED: TMP is writable by all users (mode 0777); set XDG_STATE_HOME to a folder that only you can write to
-    error: configmap open-state/a is still held; nothing was changed
-    --- exit Some(4)
+    error: cannot save backups in SAVED: TMP is writable by all users (mode 0777); set XDG_STATE_HOME to a folder that only you can write to
+    error: configmap open-state/a is still held, because no change is made without a backup; nothing was changed
+    --- exit Some(3)
     ");
     let object = scene.cluster.get("v1/ConfigMap", "open-state", "a").unwrap();
     assert_eq!(object["metadata"]["finalizers"][0], "example.com/cleanup", "{object}");

@@ -205,7 +205,7 @@ pub async fn read(cli: &Cli, ui: &Ui, catalogue: &Catalogue) -> Result<Access> {
 
 /// Excludes other removals, repairs and moves.
 pub async fn lock_network(permit: Permit<'_>, api: &Connection, ui: &Ui) -> Result<()> {
-    permit.lock_or_warn(evacuate::lease(api, "pod-network", ui)).await
+    permit.lock_or_warn(upkeep_drain::lease(api, "pod-network", ui)).await
 }
 
 /// A hint if the user may mean machines whose cluster does not exist any more. Otherwise empty.

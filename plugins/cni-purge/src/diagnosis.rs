@@ -2,10 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::{
-    finding::{Finding, Level},
-    health::methods,
-};
+use upkeep::finding::{Finding, Level};
+use upkeep_node::health::methods;
 
 use crate::{
     decide::unread::Unread,

@@ -3,11 +3,8 @@
 use std::collections::BTreeSet;
 
 use futures::future::join_all;
-use upkeep::{
-    Result,
-    health::methods::{Speaker, follow, read},
-    ssh::Host,
-};
+use upkeep::{Result, ssh::Host};
+use upkeep_node::health::methods::{Speaker, follow, read};
 
 use crate::{
     access::Access,

@@ -3,9 +3,9 @@
 use std::{collections::BTreeSet, fmt, net::IpAddr};
 
 use ipnet::IpNet;
-use upkeep::health::methods::{is_plain, on_node};
+use upkeep_node::health::methods::{is_plain, on_node};
 
-pub use upkeep::firewall::is_of_cluster;
+pub use upkeep_node::firewall::is_of_cluster;
 
 use crate::facts::{Cluster, ClusterNode, Link, Local, RangeSource};
 

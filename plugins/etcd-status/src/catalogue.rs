@@ -28,7 +28,7 @@ pub fn one(word: &str) -> Result<Check> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::decide::Verdict;
+    use upkeep_etcd::Verdict;
 
     #[test]
     fn the_checks_can_be_read() {
@@ -104,7 +104,7 @@ mod tests {
     /// Each check that can report a finding is described.
     #[test]
     fn every_check_is_described() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/src/decide/checks");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/etcd/src/decide/checks");
         let mut used = std::collections::BTreeSet::new();
         let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
         for file in files.filter(|file| file.is_file()) {

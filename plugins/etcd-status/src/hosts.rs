@@ -10,17 +10,9 @@ use upkeep::{
     ssh::{Choice, Hosts, NAME_THE_NODES, Pending, SshArgs, suggest_address},
     ui::{Ui, escape, human_duration, list},
 };
+use upkeep_etcd::{HostState, connect, kubernetes, look, own_command, tools};
 
-use crate::{
-    access::connect,
-    cli::Cli,
-    decide::{
-        hosts::{HostState, tools},
-        own_command,
-    },
-    gather::{hosts::look, kubernetes},
-    render,
-};
+use crate::{cli::Cli, render};
 
 /// The time limit of a login, as a multiple of `--timeout`. With the default, `ssh` gives up first and says why.
 const LOGIN: u32 = 3;

@@ -4,14 +4,14 @@ use std::path::Path;
 
 use serde::Serialize;
 use upkeep::{Exit, Result, args::DryRun, checks, client::log_to_stderr, ui::Ui};
+use upkeep_etcd::{
+    Access, Diagnosis, Examination, Facts, Verdict, changes, operate, own_command, save_snapshot, usage,
+    verify_snapshot,
+};
 
 use crate::{
-    access::{Access, Examination},
-    act::{self, snapshot},
     catalogue,
     cli::{Cli, Wanted},
-    decide::{Diagnosis, Verdict, changes, own_command},
-    facts::Facts,
     hosts,
     render::{
         self, Form,
@@ -58,20 +58,20 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
             } else {
                 ui.clone()
             };
-            let report = act::operate(&open(cli, ui).await?, &operation, &consent, &lines).await;
+            let report = operate(&open(cli, ui).await?, &operation, &consent, &lines).await;
             if let Some(format) = form.document() {
                 upkeep::output::outcome(ui, format, "EtcdOperation", Some(&report), report.error.as_ref())?;
             }
             report.error.map_or(Ok(Exit::Done), Err)
         }
         Wanted::Usage => {
-            let usage = act::usage(&open(cli, ui).await?, ui).await;
+            let usage = usage(&open(cli, ui).await?, ui).await;
             print(ui, form, "EtcdUsage", usage, |usage| {
                 data::usage(ui, usage, form == Form::Wide)
             })
         }
         Wanted::Save(file) => {
-            let saved = snapshot::save(
+            let saved = save_snapshot(
                 &open(cli, ui).await?,
                 Path::new(file),
                 cli.operation.from.as_deref(),
@@ -88,7 +88,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
             )
         }
         Wanted::Verify(file) => {
-            let verified = snapshot::verify(Path::new(file), ui).map(|verified| SnapshotFile::of(file, Some(verified)));
+            let verified = verify_snapshot(Path::new(file), ui).map(|verified| SnapshotFile::of(file, Some(verified)));
             print(ui, form, "EtcdSnapshot", verified, |file| file.show(ui, "verified"))
         }
     }

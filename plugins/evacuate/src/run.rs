@@ -8,14 +8,9 @@ use upkeep::{
     lock::Identity,
     ui::Ui,
 };
+use upkeep_drain::{BACK, Plan, Preview, Time, document, greet};
 
-use crate::{
-    cli::Cli,
-    plan::{Plan, greet},
-    preflight::preview::Preview,
-    render::document,
-    time::{BACK, Time},
-};
+use crate::cli::Cli;
 
 const AGENT: Agent = Agent {
     name: "kubectl-evacuate",
@@ -34,7 +29,7 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
     DryRun::warn(cli.dry_run, ui);
     let connection = time.reading(connect(&cli.kube, &AGENT, ui)).await?;
     if options.uncordon {
-        let back = join(crate::restore(&connection, &options, ui), greet(ui, &connection));
+        let back = join(upkeep_drain::restore(&connection, &options, ui), greet(ui, &connection));
         return time.within(BACK, back.map(|(exit, _)| exit)).await;
     }
     if let Some(host) = host {

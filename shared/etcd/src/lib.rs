@@ -1,23 +1,50 @@
-//! Members, quorum and health of etcd, its answers to member changes, and a client for single members.
+//! The health of etcd and safe changes of it, for `kubectl etcd-status` and `kubectl evacuate`.
 //!
-//! Only [`client`] uses the network, and [`snapshot`] reads files; the rest is pure.
+//! [`Access::open`] prepares the connections, [`Access::diagnose`] reads the status, and [`operate`] makes a change.
+//! [`client`] talks to single members, and [`gate`] knows how etcd answers changes of members.
 
+mod access;
+mod act;
+pub mod advisories;
 pub mod client;
+mod decide;
 pub mod exposition;
+mod facts;
 pub mod gate;
+mod gather;
 pub mod histogram;
 mod id;
 mod members;
 pub mod metrics;
+mod options;
+mod plan;
 pub mod quorum;
+mod report;
 pub mod snapshot;
 pub mod vars;
 mod version;
 pub mod whatif;
 mod wire;
 
+#[doc(hidden)]
+pub use self::gather::machines::parse_machine;
 pub use self::{
+    access::{Access, Examination, connect},
+    act::{
+        control_plane_lock, operate, operate_within,
+        snapshot::{save as save_snapshot, verify as verify_snapshot},
+        usage,
+    },
+    decide::{
+        Change, Diagnosis, Finding, Level, OtherEndpoint, Row, State, Unchecked, Verdict, changes, decide,
+        hosts::{HostState, Root, tools},
+        is_loopback, outage, own_command,
+    },
+    facts::{Facts, Layout, Sample, Usage, Via},
+    gather::{hosts::look, kubernetes, machines::data_folder},
     id::Id,
     members::{Member, Members, StoredMember, without_user},
+    options::{Consent, Options, names_a_cluster},
+    plan::{NewMember, Operation, Snapshot},
     version::Version,
 };

@@ -44,7 +44,7 @@ pub struct Bundle {
     /// The scripts that remove it, for a server and for an agent.
     removals: [&'static str; 2],
     /// Whether the diagnosis examines its nodes. That needs drills with the real program.
-    pub(crate) is_examined: bool,
+    pub is_examined: bool,
 }
 
 /// Its etcd and its control plane run inside of its process.
@@ -91,24 +91,29 @@ impl Bundle {
     /// Its servers add it to each Node, and remove it at once after a deletion.
     pub const FINALIZER: &str = "wrangler.cattle.io/node";
     /// That of its containerd.
-    pub(crate) const SOCKET: &str = "/run/k3s/containerd/containerd.sock";
+    pub const SOCKET: &str = "/run/k3s/containerd/containerd.sock";
     /// The beginning of its pause image, which each sandbox runs. Only its makers can publish an image with this name.
-    pub(crate) const PAUSE: &str = "docker.io/rancher/mirrored-pause:";
+    pub const PAUSE: &str = "docker.io/rancher/mirrored-pause:";
     /// The first start writes it, and the servers know the node by it.
-    pub(crate) const NODE_PASSWORD: &str = "/etc/rancher/node/password";
+    pub const NODE_PASSWORD: &str = "/etc/rancher/node/password";
     /// The parts, and their kubeconfigs below [`Bundle::data`].
-    pub(crate) const KUBECONFIGS: [(&str, &str); 3] = [
+    pub const KUBECONFIGS: [(&str, &str); 3] = [
         ("kubelet", "agent/kubelet.kubeconfig"),
         ("kube-controller-manager", "server/cred/controller.kubeconfig"),
         ("kube-scheduler", "server/cred/scheduler.kubeconfig"),
     ];
-    /// These are below [`Bundle::data`] too.
-    pub(crate) const KUBELET_CERTIFICATE: &str = "agent/client-kubelet.crt";
-    pub(crate) const API_SERVER_CERTIFICATE: &str = "server/tls/serving-kube-apiserver.crt";
-    pub(crate) const IMAGES: &str = "agent/containerd";
-    pub(crate) const RUNTIME_LOG: &str = "agent/containerd/containerd.log";
-    pub(crate) const ETCD_MEMBER: &str = "server/db/etcd/member";
-    pub(crate) const SQLITE: &str = "server/db/state.db";
+    /// The client certificate of the kubelet. This and the next paths are below [`Bundle::data`] too.
+    pub const KUBELET_CERTIFICATE: &str = "agent/client-kubelet.crt";
+    /// The serving certificate of the API server.
+    pub const API_SERVER_CERTIFICATE: &str = "server/tls/serving-kube-apiserver.crt";
+    /// The store of containerd.
+    pub const IMAGES: &str = "agent/containerd";
+    /// The log of containerd.
+    pub const RUNTIME_LOG: &str = "agent/containerd/containerd.log";
+    /// The data of embedded etcd.
+    pub const ETCD_MEMBER: &str = "server/db/etcd/member";
+    /// The database of a server without etcd.
+    pub const SQLITE: &str = "server/db/state.db";
 
     /// By the version of a kubelet or an API server: `v1.35.1+k3s1`.
     pub fn of_version(version: &str) -> Option<&'static Self> {
@@ -123,7 +128,7 @@ impl Bundle {
     }
 
     /// By a path below its data, which can have been moved.
-    pub(crate) fn of_path(path: &str) -> Option<&'static Self> {
+    pub fn of_path(path: &str) -> Option<&'static Self> {
         let has_folder = |bundle: &&Self| path.contains(&format!("/{}/", bundle.program));
         Self::ALL.iter().copied().find(has_folder)
     }

@@ -10,7 +10,7 @@ mod units;
 
 use std::{collections::BTreeSet, sync::LazyLock};
 
-pub(crate) use self::units::property;
+pub use self::units::property;
 pub use self::{cri::cri_answer, units::Unit};
 use crate::{installer::Installer, ssh::Section};
 
@@ -37,7 +37,7 @@ pub(crate) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| {
         crate::prelude!(),
         include_str!("common.sh"),
         include_str!("runtime.sh"),
-        include_str!("../images/images.sh"),
+        include_str!("images.sh"),
         &cri::function(),
         &format!(
             "\ninstaller_marks='{}'\n",

@@ -23,7 +23,8 @@ impl Unit {
     }
 }
 
-pub(crate) fn property<'a>(unit: &'a str, key: &str) -> &'a str {
+/// A value in the output of `systemctl show`, or an empty text.
+pub fn property<'a>(unit: &'a str, key: &str) -> &'a str {
     unit.lines()
         .find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
         .unwrap_or_default()

@@ -15,6 +15,7 @@ mod command;
 mod error;
 mod files;
 mod frame;
+mod hints;
 mod limit;
 mod local;
 mod meaning;
@@ -27,6 +28,7 @@ mod sockets;
 mod stream;
 mod sudo;
 
+pub use self::hints::{repair_command, sudo_command};
 pub use address::address;
 pub use args::SshArgs;
 pub use choice::{Choice, NAME_THE_NODES, suggest_address};

@@ -33,13 +33,13 @@ use std::{
 
 use kubectl_finalize::rewrite_plan;
 use rustls::pki_types::UnixTime;
-use upkeep::{
-    firewall::{Block, Connection, End, Firewall},
-    health::{Diagnosis, Reading, View},
-    tls::{self, Shown, Trust},
-};
+use upkeep::tls::{self, Shown, Trust};
 use upkeep_cni::facts;
 use upkeep_etcd::metrics::Metrics;
+use upkeep_node::{
+    firewall::{Block, Connection, End, Firewall},
+    health::{Diagnosis, Reading, View},
+};
 
 use self::purge::{cli, probe, survey, topic, traffic};
 
@@ -54,7 +54,7 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
         "sections" => hosts::framing,
         "ip" | "iptables" | "nft" | "runtime" => hosts::outputs,
         "machine" => |input: &[u8]| evacuate::parse_machine(&hosts::framed(input)),
-        "control-plane" => |input: &[u8]| etcd_status::parse_machine(&hosts::framed(input)),
+        "control-plane" => |input: &[u8]| upkeep_etcd::parse_machine(&hosts::framed(input)),
         "probe" => probed,
         "firewall" => firewall,
         "health" => health,

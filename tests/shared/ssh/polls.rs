@@ -1,7 +1,7 @@
 //! What a wait costs the node that it polls.
 
 use testsupport::Hosts as TestHosts;
-use upkeep::health::{Link, View, Watch};
+use upkeep_node::health::{Link, View, Watch};
 
 use super::{connect, parse, wait};
 

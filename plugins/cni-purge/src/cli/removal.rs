@@ -6,8 +6,8 @@ use clap::{
     ValueEnum as _,
     builder::{PossibleValuesParser, TypedValueParser},
 };
-use evacuate::{Allowed, OnOutage, Options, PoweredOff};
 use upkeep::args::{DryRun, parse_duration};
+use upkeep_drain::{Allowed, OnOutage, Options, PoweredOff};
 
 use crate::decide::target::Mode;
 

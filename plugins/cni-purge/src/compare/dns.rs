@@ -2,11 +2,8 @@
 
 use std::net::IpAddr;
 
-use upkeep::{
-    finding::Level,
-    health::methods::{Setting, has_word},
-    ui::list,
-};
+use upkeep::{finding::Level, ui::list};
+use upkeep_node::health::methods::{Setting, has_word};
 
 use super::{
     Node, Scene,

@@ -1,6 +1,6 @@
 //! The errors of a pod of the network that fails, and the setting that they name. They never choose a repair.
 
-use upkeep::health::methods::{Setting, has_word};
+use upkeep_node::health::methods::{Setting, has_word};
 
 use super::{Scene, steps::on_pod};
 use crate::{

@@ -7,7 +7,7 @@ mod ufw;
 use std::net::{IpAddr, Ipv4Addr};
 
 use ipnet::IpNet;
-use upkeep::firewall::has_port;
+use upkeep_node::firewall::has_port;
 
 use super::{Node, Scene};
 use crate::{

@@ -6,9 +6,9 @@ use ipnet::IpNet;
 use serde_json::Value;
 use upkeep::{
     finding::Level,
-    health::methods::on_node,
     ui::{command, list},
 };
+use upkeep_node::health::methods::on_node;
 
 use super::{
     Node, Scene,

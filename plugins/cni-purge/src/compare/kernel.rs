@@ -2,10 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::{
-    finding::Level,
-    health::methods::{full_table, on_node},
-};
+use upkeep::finding::Level;
+use upkeep_node::health::methods::{full_table, on_node};
 
 use super::{
     Node, Scene,

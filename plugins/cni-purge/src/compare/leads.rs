@@ -3,10 +3,8 @@
 use std::time::Duration;
 
 use serde_json::Value;
-use upkeep::{
-    health::methods::on_node,
-    ui::{command, human_duration},
-};
+use upkeep::ui::{command, human_duration};
+use upkeep_node::health::methods::on_node;
 
 use super::{
     Node, Scene,

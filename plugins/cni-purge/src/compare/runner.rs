@@ -1,9 +1,7 @@
 //! What runs Flannel on a node: its pod, or the process of k3s.
 
-use upkeep::{
-    health::methods::on_node,
-    installer::{K3S, Role},
-};
+use upkeep::installer::{K3S, Role};
+use upkeep_node::health::methods::on_node;
 
 use super::{Node, Scene, steps};
 use crate::{

@@ -2,10 +2,8 @@
 
 use std::net::IpAddr;
 
-use upkeep::{
-    finding::Level,
-    health::methods::{is_plain, on_node},
-};
+use upkeep::finding::Level;
+use upkeep_node::health::methods::{is_plain, on_node};
 
 use super::{Node, Scene};
 use crate::{diagnosis::Problem, topic::Topic, traffic::network};

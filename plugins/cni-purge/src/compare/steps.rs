@@ -1,9 +1,7 @@
 //! The commands in hints. Those in quotes contain only double quotes themselves.
 
-use upkeep::{
-    health::methods::{Setting, is_plain, on_node},
-    ui::{command, command_on},
-};
+use upkeep::ui::{command, command_on};
+use upkeep_node::health::methods::{Setting, is_plain, on_node};
 
 use super::Scene;
 use crate::{

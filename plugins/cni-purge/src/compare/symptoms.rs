@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use upkeep::{
-    health::repair_command,
+    ssh::repair_command,
     ui::{command_on, list},
 };
 

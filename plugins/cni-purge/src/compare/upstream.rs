@@ -4,9 +4,9 @@ use std::net::IpAddr;
 
 use upkeep::{
     finding::Level,
-    health::methods::Setting,
     ui::{command, list, rerun},
 };
+use upkeep_node::health::methods::Setting;
 
 use super::{Node, Scene, dns::directives, failing::shortened, steps::edit_kubelet};
 use crate::{

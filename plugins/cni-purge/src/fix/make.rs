@@ -173,7 +173,7 @@ impl Fixer<'_> {
                 }
             }
             Remedy::RestartUnit(unit) => {
-                let restart = upkeep::health::Repair::Restart((*unit).to_owned());
+                let restart = upkeep_node::health::Repair::Restart((*unit).to_owned());
                 for node in &repair.nodes {
                     changer.permit.step().await?;
                     restart.apply(changer.permit, &access.reach(node)?, None).await?;

@@ -5,10 +5,8 @@ use std::{
     net::{IpAddr, Ipv4Addr, SocketAddr},
 };
 
-use upkeep::{
-    health::methods::{is_plain, on_node},
-    ui::{command, command_on},
-};
+use upkeep::ui::{command, command_on};
+use upkeep_node::health::methods::{is_plain, on_node};
 
 use super::facts::{Answer, BURST, End, Filters, Kind, Node, Packet, Sandbox, Targets};
 use crate::topic::Topic;

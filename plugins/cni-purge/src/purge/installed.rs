@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 
-use evacuate::{ChoosePods, OnOutage, Options, PlacedPod, Roll};
 use futures::future::join_all;
 use upkeep::{
     Error, Exit, Result,
@@ -16,6 +15,7 @@ use upkeep::{
     report::ObjRef,
     ui::{Ui, command, command_on, escape, list},
 };
+use upkeep_drain::{ChoosePods, OnOutage, Options, PlacedPod, Roll};
 
 use super::{Run, refused};
 use crate::{

@@ -14,13 +14,13 @@ mod values;
 
 use std::cell::RefCell;
 
-use evacuate::{PlacedPod, Roll};
 use upkeep::{
     Error, Exit, Result,
     output::{self, Format},
     report::ObjRef,
     ui::{Ui, list},
 };
+use upkeep_drain::{PlacedPod, Roll};
 
 use self::{
     facts::{Cilium, Facts},

@@ -6,7 +6,7 @@ use futures::future::join_all;
 use k8s_openapi::jiff::Timestamp;
 use kube::api::ListParams;
 use serde_json::Value;
-use upkeep::health::methods::{Difference, Setting, compare, parse};
+use upkeep_node::health::methods::{Difference, Setting, compare, parse};
 
 use super::{Component, Pod};
 use crate::gather::cluster::Reader;

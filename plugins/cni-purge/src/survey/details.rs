@@ -3,12 +3,10 @@
 use std::{collections::BTreeMap, net::IpAddr};
 
 use futures::future::join_all;
-use upkeep::{
-    health::{
-        Reading,
-        methods::{Setting, read},
-    },
-    ssh::Host,
+use upkeep::ssh::Host;
+use upkeep_node::health::{
+    Reading,
+    methods::{Setting, read},
 };
 
 use super::{Pod, Survey};

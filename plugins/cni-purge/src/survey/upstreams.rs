@@ -6,7 +6,7 @@ use std::{
 };
 
 use futures::future::join_all;
-use upkeep::health::{Reading, methods::read};
+use upkeep_node::health::{Reading, methods::read};
 
 use super::{Component, Pod, RESOLVED, Survey};
 use crate::{access::Access, decide::unread::Unread};

@@ -4,8 +4,9 @@ use std::ffi::OsStr;
 
 use clap_complete::engine::CompletionCandidate;
 use upkeep::complete::{from_cluster, matching, nodes, words_before};
+use upkeep_etcd::kubernetes;
 
-use crate::{catalogue, gather::kubernetes, whatif::VERBS};
+use crate::{catalogue, whatif::VERBS};
 
 /// Commands and their arguments.
 pub fn words(current: &OsStr) -> Vec<CompletionCandidate> {

@@ -19,14 +19,10 @@ use upkeep::{
     ssh::SshArgs,
     ui::Ui,
 };
+use upkeep_etcd::{Operation, Options, names_a_cluster};
 
 use self::operation::{COMMANDS, OperationArgs};
-use crate::{
-    catalogue,
-    options::{Options, names_a_cluster},
-    plan::Operation,
-    render::Form,
-};
+use crate::{catalogue, render::Form};
 
 /// The text of `-h`.
 pub const SUMMARY: &str = include_str!("summary.txt");

@@ -4,13 +4,9 @@ use std::{io::Read as _, time::Duration};
 
 use clap::builder::NonEmptyStringValueParser;
 use upkeep::{Error, Result, args::DryRun};
+use upkeep_etcd::{Consent, NewMember, Operation, own_command};
 
 use super::{Wanted, second};
-use crate::{
-    decide::own_command,
-    options::Consent,
-    plan::{NewMember, Operation},
-};
 
 /// The arguments of each command, and its own flags.
 pub const COMMANDS: [(&str, &str, &[&str]); 10] = [
@@ -101,7 +97,7 @@ fn program(path: &str) -> std::result::Result<String, String> {
 
 impl OperationArgs {
     fn recover(&self) -> Operation {
-        let pruning = upkeep::images::Pruning {
+        let pruning = upkeep_node::images::Pruning {
             is_allowed: self.prune_images,
             patterns: self.keep_image.clone(),
             ..Default::default()

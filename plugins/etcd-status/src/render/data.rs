@@ -2,8 +2,7 @@
 
 use serde::Serialize;
 use upkeep::ui::{Ui, escape, human_bytes};
-
-use crate::{facts::Usage, plan::Snapshot};
+use upkeep_etcd::{Snapshot, Usage};
 
 /// Resources in the table without `-o wide`.
 const SHOWN: usize = 20;

@@ -8,11 +8,8 @@ use upkeep::{
     Exit,
     output::{Framed, framed},
 };
-use upkeep_etcd::{Id, Version, metrics::Alarm};
-
-use crate::{
-    decide::{Diagnosis, Finding, Row, State, Unchecked, Verdict},
-    facts::{Facts, Layout, Via},
+use upkeep_etcd::{
+    Diagnosis, Facts, Finding, Id, Layout, Row, State, Unchecked, Verdict, Version, Via, metrics::Alarm,
 };
 
 /// One status.

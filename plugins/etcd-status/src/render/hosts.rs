@@ -5,9 +5,9 @@ use upkeep::{
     Exit, Result, output,
     ui::{Ui, escape},
 };
+use upkeep_etcd::{HostState, Root};
 
 use super::Form;
-use crate::decide::hosts::{HostState, Root};
 
 /// Prints a line for each node, and then the problems. The exit code is 0 if there are none.
 ///

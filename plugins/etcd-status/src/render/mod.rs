@@ -4,7 +4,6 @@ pub mod data;
 mod document;
 pub mod hosts;
 mod narrow;
-pub mod operation;
 mod prom;
 pub mod sizes;
 mod table;
@@ -15,11 +14,7 @@ use upkeep::{
     output::{self, Format},
     ui::Ui,
 };
-
-use crate::{
-    decide::{Change, Diagnosis},
-    facts::Facts,
-};
+use upkeep_etcd::{Change, Diagnosis, Facts};
 
 /// The output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

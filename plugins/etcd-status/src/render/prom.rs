@@ -5,11 +5,7 @@
 use std::{collections::BTreeMap, fmt::Display};
 
 use upkeep::ui::escape;
-
-use crate::{
-    decide::{Diagnosis, Level, Row, Verdict},
-    facts::Facts,
-};
+use upkeep_etcd::{Diagnosis, Facts, Level, Row, Verdict};
 
 /// The metrics of a status.
 pub fn text(facts: &Facts, diagnosis: &Diagnosis) -> String {

@@ -5,12 +5,9 @@ use upkeep::{
     output::table,
     ui::{Styles, Ui, escape, human_bytes},
 };
+use upkeep_etcd::{Change, Diagnosis, Facts, Finding, OtherEndpoint, Row, State, Verdict, outage};
 
 use super::narrow::{fits, room, tables};
-use crate::{
-    decide::{Change, Diagnosis, Finding, OtherEndpoint, Row, State, Verdict, outage},
-    facts::Facts,
-};
 
 /// Columns that a narrow terminal has no room for, the least important first. Reasons then follow below the table, and D1 reports a
 /// database that is close to its quota.

@@ -1,6 +1,6 @@
 //! `what-if`: its arguments, the current cluster, and the result of each step. Pure.
 
-use crate::advisories::{self, Precondition};
+use upkeep_etcd::advisories::{self, Precondition};
 
 mod topology;
 mod words;

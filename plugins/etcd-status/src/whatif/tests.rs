@@ -1,18 +1,15 @@
 #![allow(clippy::unwrap_used)]
 
 use upkeep_etcd::{
-    Member, Members, Version,
+    Facts, Member, Members, Sample, Version, Via,
     client::{Fault, Read, Status},
+    decide,
     gate::Progress,
     metrics::Metrics,
     vars::Vars,
 };
 
 use super::*;
-use crate::{
-    decide::decide,
-    facts::{Facts, Sample, Via},
-};
 
 /// The sample of one of three members. `peers` are those that its metrics count as connected.
 fn sample(n: u64, leader: Option<u64>, peers: &[u64], flags: &str) -> Sample {

@@ -1,14 +1,9 @@
 //! The current cluster, for `what-if`.
 
 use upkeep_etcd::{
-    Id, Version,
+    Diagnosis, Facts, Id, Row, Sample, State, Verdict, Version,
     gate::{MAX_LEARNERS, Progress, Server},
     whatif::{Cluster, Liveness, MemberState},
-};
-
-use crate::{
-    decide::{Diagnosis, Row, State, Verdict},
-    facts::{Facts, Sample},
 };
 
 /// Used if no member returns its version.

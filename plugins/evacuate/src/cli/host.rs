@@ -6,13 +6,13 @@ use clap::builder::NonEmptyStringValueParser as NonEmpty;
 use upkeep::{
     Error, Result,
     args::{parse_duration, switch},
-    images::Pruning,
     pods::ViaArgs,
     ssh::SshArgs,
 };
+use upkeep_node::images::Pruning;
 
 use super::Cli;
-use crate::rules::host::{
+use crate::options::{
     HostOptions,
     Operation::{self, PruneImages, Reboot, Rejoin, Repair, Reset, Shutdown},
 };

@@ -14,19 +14,13 @@ use upkeep::{
     complete,
     output::Format,
 };
+use upkeep_drain::{Allowed, OnBlocked, OnOutage, Options, PoweredOff, SurgeMode, WaitJobs, is_node_name};
 
 use self::{
     switches::Switches,
     values::{
         FOREVER, Order, booleans, parse_on_blocked, parse_reason, parse_run, parse_surge, parse_wait_jobs, policies,
         surge_modes,
-    },
-};
-use crate::{
-    facts::is_node_name,
-    rules::{
-        filters::Allowed,
-        options::{OnBlocked, OnOutage, Options, PoweredOff, SurgeMode, WaitJobs},
     },
 };
 

@@ -2,11 +2,7 @@
 
 use clap_complete::engine::CompletionCandidate;
 use upkeep::args::{parse_bool, parse_duration};
-
-use crate::{
-    facts::evacuation::{LONGEST_REASON, is_reason},
-    rules::options::{OnBlocked, SurgeMode, WaitJobs, millis},
-};
+use upkeep_drain::{LONGEST_REASON, OnBlocked, SurgeMode, WaitJobs, is_reason, millis};
 
 /// `--order`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]

@@ -4,15 +4,11 @@ use std::{collections::BTreeSet, ops::Range};
 
 use futures::{future::try_join_all, lock::Mutex};
 use upkeep::{Error, Exit, Result, output::Format, ui::command, velero::Planned};
+use upkeep_drain::{Lease, Options, PoweredOff, Roll};
 
 use super::{
     Job, Permitted, Work,
     decide::{Skip, Step, order},
-};
-use crate::{
-    drive::lease::Lease,
-    roll::Roll,
-    rules::options::{Options, PoweredOff},
 };
 
 impl Work<'_> {
@@ -74,7 +70,7 @@ impl Permitted<'_> {
         // etcd-status works without an API server, so it reads no Lease.
         if let Some(scene) = scenes.find(|scene| scene.affects_control_plane(self.options)) {
             self.permit
-                .lock_or_warn(etcd_status::control_plane_lock(&self.access(scene).await?).await)
+                .lock_or_warn(upkeep_etcd::control_plane_lock(&self.access(scene).await?).await)
                 .await?;
         }
         Ok(())

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use upkeep::{Error, Result, ssh::Host, ui::list};
+use upkeep_drain::Ready;
 
 use super::{
     Work,
@@ -14,7 +15,6 @@ use super::{
     facts::{Manifests, Saved, Scene, Stage},
     machine,
 };
-use crate::facts::Ready;
 
 const IN_USE: [&str; 2] = ["show_manifests", "/etc/kubernetes"];
 

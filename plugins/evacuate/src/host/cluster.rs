@@ -3,22 +3,18 @@
 use k8s_openapi::api::core::v1 as core;
 use kube::{Api, api::ListParams};
 use upkeep::{Result, ssh::address};
+use upkeep_drain::{Nodes, has_role, is_control_plane, on_node};
 
 use super::{
     Work,
     facts::{Node, Resident},
-};
-use crate::{
-    facts,
-    gather::{Nodes, on_node},
-    preflight::removal::{etcd::has_role, is_control_plane},
 };
 
 impl From<core::Node> for Node {
     fn from(node: core::Node) -> Self {
         let (ssh, _) = address(&node, &[]).unwrap_or_default();
         let status = node.status.clone().unwrap_or_default();
-        let (info, node) = (status.node_info.unwrap_or_default(), facts::Node::from(node));
+        let (info, node) = (status.node_info.unwrap_or_default(), upkeep_drain::Node::from(node));
         Self {
             machine_id: info.machine_id,
             boot_id: info.boot_id,
@@ -118,7 +114,7 @@ fn resident(pod: core::Pod) -> Option<Resident> {
             )
         })
         .min();
-    let pod = facts::Pod::from(pod);
+    let pod = upkeep_drain::Pod::from(pod);
     let name = if pod.mirror {
         &pod.name
     } else {

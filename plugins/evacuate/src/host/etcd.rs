@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use etcd_status::{Access, Consent, Operation, Options, Row, State, Verdict};
 use upkeep::{Result, args::DryRun, endpoint::host_of, ssh::SshArgs};
+use upkeep_etcd::{Access, Consent, Operation, Options, Row, State, Verdict};
 
 use super::{
     Permitted, Work,
@@ -65,7 +65,7 @@ impl Work<'_> {
 
 impl Permitted<'_> {
     pub(super) async fn operate(&self, scene: &Scene, operation: Operation) -> Result<()> {
-        let report = etcd_status::operate_within(self.permit, &self.access(scene).await?, &operation, &self.ui).await;
+        let report = upkeep_etcd::operate_within(self.permit, &self.access(scene).await?, &operation, &self.ui).await;
         report.warnings.into_iter().for_each(|text| self.warn(text));
         report.error.map_or(Ok(()), Err)
     }
@@ -83,7 +83,7 @@ impl Permitted<'_> {
             confirm: None,
             step_timeout: self.options.limit,
         };
-        etcd_status::save_snapshot(&self.access(scene).await?, &file, None, &consent, &self.ui)
+        upkeep_etcd::save_snapshot(&self.access(scene).await?, &file, None, &consent, &self.ui)
             .await
             .map(drop)
     }

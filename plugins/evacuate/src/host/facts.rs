@@ -15,8 +15,7 @@ use upkeep::{
     machine::DOCKERSHIM,
     ssh::HostError,
 };
-
-use crate::facts::Ready;
+use upkeep_drain::Ready;
 
 /// One node, as it is now.
 #[derive(Debug, Clone, Default)]

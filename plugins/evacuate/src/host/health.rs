@@ -2,11 +2,8 @@
 
 use std::time::Duration;
 
-use upkeep::{
-    Error, Exit, Result,
-    health::{Diagnosis, Fault, Link, View, examine},
-    ssh::Host,
-};
+use upkeep::{Error, Exit, Result, ssh::Host};
+use upkeep_node::health::{Diagnosis, Fault, Link, View, examine};
 
 use super::{
     Work,

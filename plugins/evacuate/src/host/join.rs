@@ -3,7 +3,9 @@
 use k8s_openapi::api::core::v1::{Node, NodeSpec};
 use kube::{Api, api::ObjectMeta};
 use serde_json::json;
-use upkeep::{Error, Result, health::Bootstrap, ssh::HostError, ui::list};
+use upkeep::{Error, Result, ssh::HostError, ui::list};
+use upkeep_drain::{Ready, post_params};
+use upkeep_node::health::Bootstrap;
 
 use super::{
     Permitted,
@@ -12,7 +14,6 @@ use super::{
     facts::{Saved, Scene},
     health, machine,
 };
-use crate::{drive::patch::post_params, facts::Ready};
 
 impl Permitted<'_> {
     pub(super) async fn join(&self, scene: &Scene) -> Result<()> {

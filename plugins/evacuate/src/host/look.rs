@@ -10,13 +10,14 @@ use upkeep::{
     endpoint::Clients,
     ssh::{Evidence, Host, HostError},
 };
+use upkeep_drain::{Ready, not_a_selector};
 
 use super::{
     Work,
     facts::{Machine, Node, Reboot, Saved, Scene},
     machine,
 };
-use crate::{facts::Ready, gather::not_a_selector, rules::host::Operation};
+use crate::options::Operation;
 
 impl Work<'_> {
     /// All chosen nodes.

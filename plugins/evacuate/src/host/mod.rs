@@ -1,7 +1,7 @@
 //! Work on the machines of nodes: `--repair`, `--reboot`, `--shutdown`, `--reset`, `--rejoin` and `--prune-images`.
 //!
 //! [`look`] reads a node, [`decide`] returns its remaining steps, [`preview`] shows them and asks, [`batches`] runs them around
-//! a [`crate::Roll`], and [`steps`] makes each.
+//! a [`upkeep_drain::Roll`], and [`steps`] makes each.
 
 mod batches;
 mod before_join;
@@ -38,22 +38,14 @@ use upkeep::{
     ssh::Hosts,
     ui::Ui,
 };
+use upkeep_drain::{Lists, Options, RunBackup, Time, WorkloadName};
 
 use self::{
     decide::{Case, Next, Step},
     facts::{Kubeadm, Proof, Scene},
     report::Report,
 };
-use crate::{
-    drive::saving::RunBackup,
-    facts::WorkloadName,
-    gather::Lists,
-    rules::{
-        host::{HostOptions, Operation},
-        options::Options,
-    },
-    time::Time,
-};
+use crate::options::{HostOptions, Operation};
 
 /// One run.
 struct Work<'a> {

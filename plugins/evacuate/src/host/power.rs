@@ -7,6 +7,7 @@ use upkeep::{
     Error, Result,
     ssh::{HostError, Script},
 };
+use upkeep_drain::{Ready, commands};
 
 use super::{
     Permitted,
@@ -14,7 +15,6 @@ use super::{
     facts::{Proof, Reboot, Scene},
     machine, proofs,
 };
-use crate::{facts::Ready, rules::commands};
 
 impl Permitted<'_> {
     pub(super) async fn before_reboot(&self, scene: &Scene) -> Result<()> {

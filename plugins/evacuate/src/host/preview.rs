@@ -12,6 +12,7 @@ use upkeep::{
     report::ObjRef,
     ui::{list, plural},
 };
+use upkeep_drain::{Options, Plan, WorkloadName, outage_question};
 
 use super::{
     Job, Work,
@@ -19,12 +20,7 @@ use super::{
     facts::Scene,
     proofs, report,
 };
-use crate::{
-    confirm::outage_question,
-    facts::WorkloadName,
-    plan::Plan,
-    rules::{host::Operation, options::Options},
-};
+use crate::options::Operation;
 
 /// Findings of an evacuation that the steps handle.
 const HANDLED: [&str; 6] = [

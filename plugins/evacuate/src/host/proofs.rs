@@ -20,7 +20,6 @@ use super::{
     facts::{Proof, Proofs, Scene},
     machine,
 };
-use crate::facts;
 
 /// For the start of a pod before a reboot, which may be meant to repair the node.
 const STARTING: Duration = Duration::from_secs(30);
@@ -142,6 +141,6 @@ async fn dns_elsewhere(work: &Permitted<'_>, node: &str) -> Result<Vec<String>> 
 }
 
 fn ready_address(pod: &Pod) -> Option<String> {
-    let serves: bool = pod.metadata.deletion_timestamp.is_none() && facts::Pod::from(pod.clone()).ready;
+    let serves: bool = pod.metadata.deletion_timestamp.is_none() && upkeep_drain::Pod::from(pod.clone()).ready;
     pod.status.as_ref()?.pod_ip.clone().filter(|_| serves)
 }

@@ -1,7 +1,8 @@
 //! `--prune-images`. It neither cordons nor evicts.
 
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use upkeep::{Error, Result, images::Pruning, machine::runtime_of, maintenance::Question};
+use upkeep::{Error, Result, machine::runtime_of, maintenance::Question};
+use upkeep_node::images::Pruning;
 
 use super::{
     Permitted, Work,
@@ -18,7 +19,7 @@ fn unused(images: &[Judged]) -> impl Iterator<Item = &Judged> {
 }
 
 fn amount<'a>(images: impl Iterator<Item = &'a Judged>) -> String {
-    upkeep::images::amount(images.map(|one| &one.image))
+    upkeep_node::images::amount(images.map(|one| &one.image))
 }
 
 impl Work<'_> {

@@ -9,9 +9,9 @@ use k8s_openapi::api::coordination::v1::Lease;
 use kube::{Api, ResourceExt as _, api::Patch};
 use serde_json::json;
 use upkeep::{Result, error::status, lock::lease::NAMESPACE};
+use upkeep_drain::{params, post_params, unchanged};
 
 use super::{Permitted, Work, facts::Reboot};
-use crate::drive::patch::{params, post_params, unchanged};
 
 const PREFIX: &str = "v1.kubectl-upkeep/";
 /// After this time, the same command is a new round.

@@ -8,11 +8,13 @@ use serde_json::json;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    health::{Bootstrap, Diagnosis, Fault, Link, Outlook, Repair, View},
-    images::Pruning,
     maintenance::{Permit, Question},
     ssh::Host,
     ui::{escape, rerun},
+};
+use upkeep_node::{
+    health::{Bootstrap, Diagnosis, Fault, Link, Outlook, Repair, View},
+    images::Pruning,
 };
 
 use super::{

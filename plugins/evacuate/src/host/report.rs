@@ -6,10 +6,10 @@ use serde::Serialize;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    health::Fault,
     output::{Format, outcome},
     ui::{Ui, escape, human_bytes, list},
 };
+use upkeep_node::health::Fault;
 
 use super::{
     decide::{
@@ -20,7 +20,7 @@ use super::{
     },
     facts::Stage,
 };
-use crate::rules::host::Operation;
+use crate::options::Operation;
 
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -9,6 +9,7 @@ use upkeep::{
     backup::{self, RAW},
     input,
 };
+use upkeep_drain::undone;
 
 use super::{
     Work,
@@ -16,7 +17,6 @@ use super::{
     facts::{ENDPOINT, Node, Saved, Scene, Stage},
     machine,
 };
-use crate::drive::undo::undone;
 
 const VERSION: u32 = 2;
 

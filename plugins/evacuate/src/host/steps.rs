@@ -2,8 +2,9 @@
 
 use std::net::SocketAddr;
 
-use etcd_status::Operation as EtcdOperation;
 use upkeep::{Error, Result, output::Format};
+use upkeep_drain::{Options, remove};
+use upkeep_etcd::Operation as EtcdOperation;
 
 use super::{
     Job, Permitted,
@@ -11,7 +12,6 @@ use super::{
     facts::{Machine, Scene},
     machine, proofs, report,
 };
-use crate::{drive::removal::remove, rules::options::Options};
 
 impl Job {
     /// They come directly after the drain, because `--before-reboot` can break the node too.
@@ -228,7 +228,9 @@ impl Permitted<'_> {
             format: Format::Table,
             ..self.drain.clone()
         };
-        crate::restore(self.connection, &options, &self.ui).await.map(drop)
+        upkeep_drain::restore(self.connection, &options, &self.ui)
+            .await
+            .map(drop)
     }
 
     async fn delete_node(&self, scene: &Scene) -> Result<()> {

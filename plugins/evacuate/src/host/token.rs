@@ -8,9 +8,9 @@ use kube::{
 };
 use ring::{digest, rand};
 use upkeep::{Error, Result};
+use upkeep_drain::post_params;
 
 use super::{Permitted, records::is_missing};
-use crate::drive::patch::post_params;
 
 /// kubeadm itself gives up earlier. It matters only if this program is killed.
 const LIFETIME: SignedDuration = SignedDuration::from_mins(15);

@@ -5,10 +5,10 @@ use std::time::Duration;
 use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::DaemonSet;
 use kube::{ResourceExt as _, api::ListParams};
-use upkeep::{Error, Result, error::status, health::repair_command, ui::Waiting};
+use upkeep::{Error, Result, error::status, ssh::repair_command, ui::Waiting};
+use upkeep_drain::{KURED_LOCK, kured_holds};
 
 use super::Work;
-use crate::preflight::other_managers::{KURED_LOCK, kured_holds};
 
 /// A gate can be expensive.
 const GATE_PAUSE: Duration = Duration::from_secs(2);

@@ -1,7 +1,7 @@
 //! What the zones of firewalld allow.
 
 use ipnet::IpNet;
-use upkeep::health::methods::{is_plain, on_node};
+use upkeep_node::health::methods::{is_plain, on_node};
 
 use super::{Allowed, Node, Scene, Verdict, has_other_nodes, uplink};
 use crate::traffic::{Need, Traffic, is_of_cluster, network};
@@ -117,7 +117,7 @@ pub(super) fn verdict(scene: &Scene<'_>, node: &Node<'_>, traffic: &Traffic) -> 
             Need::Port(protocol, port, _) => format!("port port={port} protocol={protocol}"),
         };
         let each = senders.iter();
-        each.map(move |sender| format!("--zone={name} {}", upkeep::firewall::rich_rule(sender, &what)))
+        each.map(move |sender| format!("--zone={name} {}", upkeep_node::firewall::rich_rule(sender, &what)))
     });
     let all = ports.chain(
         missing

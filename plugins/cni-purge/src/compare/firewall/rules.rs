@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use upkeep::{
+use upkeep_node::{
     firewall::{Block, Connection, End, Firewall, opening},
     health::methods::on_node,
 };

@@ -1,7 +1,7 @@
 //! What `ufw status verbose` allows.
 
 use ipnet::{IpNet, Ipv4Net};
-use upkeep::health::methods::on_node;
+use upkeep_node::health::methods::on_node;
 
 use super::{Allowed, Node, Scene, Verdict, senders, uplink};
 use crate::traffic::{Need, Traffic, network};

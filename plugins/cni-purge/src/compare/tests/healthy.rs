@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use upkeep::health::methods::parse;
+use upkeep_node::health::methods::parse;
 
 use super::{super::skipped, *};
 use crate::survey::{Details, Port, Service};

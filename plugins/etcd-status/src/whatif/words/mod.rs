@@ -1,10 +1,9 @@
 //! The arguments of `what-if`: changes and failures, each followed by its members.
 
 use upkeep::{Error, Result, ui::escape};
-use upkeep_etcd::{Id, Version, whatif::Op};
+use upkeep_etcd::{Id, Version, is_loopback, whatif::Op};
 
 use super::Topology;
-use crate::decide::is_loopback;
 
 /// All changes and failures.
 pub const VERBS: [&str; 9] = [

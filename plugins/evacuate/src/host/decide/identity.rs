@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 
 use upkeep::{Error, Result, ssh::HostError, ui::command};
+use upkeep_drain::Ready;
 
 use super::Case;
 use crate::{
-    facts::Ready,
     host::facts::{Kubeadm, Machine, Member, Scene},
-    rules::host::{HostOptions, Operation},
+    options::{HostOptions, Operation},
 };
 
 impl Case<'_> {

@@ -1,10 +1,8 @@
 //! `--prune-images`: which images stay, and why.
 
 use serde::Serialize;
-use upkeep::{
-    Result,
-    images::{Image, Images, Pruning, kept},
-};
+use upkeep::Result;
+use upkeep_node::images::{Image, Images, Pruning, kept};
 
 use super::Case;
 

@@ -7,12 +7,10 @@ use upkeep::{
     Result,
     ui::{list, rerun},
 };
+use upkeep_drain::Ready;
 
 use super::{CHOOSE_RUNTIME, Case, Next, Skip, Step, chosen, skipped};
-use crate::{
-    facts::Ready,
-    host::facts::{Machine, Saved, Stage},
-};
+use crate::host::facts::{Machine, Saved, Stage};
 
 /// What all control plane nodes have in common.
 const SHARED: [&str; 4] = ["pki/ca", "pki/sa", "pki/front-proxy-ca", "pki/etcd/ca"];

@@ -23,12 +23,10 @@ use upkeep::{
     machine::runtime_conflict,
     ui::{command, rerun},
 };
+use upkeep_drain::Ready;
 
 use super::facts::{Kubeadm, Machine, Scene};
-use crate::{
-    facts::Ready,
-    rules::host::{HostOptions, Operation},
-};
+use crate::options::{HostOptions, Operation};
 
 const CHOOSE_RUNTIME: &str = "to choose the runtime, set runtime-endpoint in /etc/crictl.yaml there";
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{Next, Step};
-use crate::{host::facts::Scene, rules::host::HostOptions};
+use crate::{host::facts::Scene, options::HostOptions};
 
 /// What an earlier run has begun, then workers, then the control plane with the leader last.
 pub fn sort(scenes: &mut [Scene], options: &HostOptions) {

@@ -4,12 +4,12 @@ use upkeep::{
     Result,
     endpoint::{Held, MOVE_IT},
 };
+use upkeep_drain::Ready;
 
 use super::{Case, Next, join::is_of_kubeadm};
 use crate::{
-    facts::Ready,
     host::facts::{Member, Node},
-    rules::host::Operation,
+    options::Operation,
 };
 
 impl Case<'_> {

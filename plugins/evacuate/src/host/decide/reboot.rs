@@ -6,12 +6,12 @@ use upkeep::{
     ssh::HostError,
     ui::{command, list},
 };
+use upkeep_drain::Ready;
 
 use super::{Case, Next, Skip, Step, chosen, skipped};
 use crate::{
-    facts::Ready,
     host::facts::{ENFORCING, Machine, Mount, Node, Reboot, Resident, Swap},
-    rules::host::Operation,
+    options::Operation,
 };
 
 impl Case<'_> {

@@ -2,17 +2,12 @@
 
 use std::time::Duration;
 
-use upkeep::{
-    Result,
-    health::{Diagnosis, Fault, Kind, Link, Outlook, Repair},
-    installer::Bundle,
-};
+use upkeep::{Result, installer::Bundle};
+use upkeep_drain::Ready;
+use upkeep_node::health::{Diagnosis, Fault, Kind, Link, Outlook, Repair};
 
 use super::{Case, Next, join::drops_flag};
-use crate::{
-    facts::Ready,
-    host::facts::{Node, Scene},
-};
+use crate::host::facts::{Node, Scene};
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Move<'a> {

@@ -4,17 +4,17 @@ use std::path::Path;
 
 use upkeep::{
     Result,
-    health::methods::on_node,
     installer::{Bundle, Installer, Job, Role},
     machine::DOCKERSHIM,
     ui::{command, list},
 };
+use upkeep_drain::Ready;
+use upkeep_node::health::methods::on_node;
 
 use super::{Case, Next, Skip, Step, chosen, skipped};
 use crate::{
-    facts::Ready,
     host::facts::{Machine, Stage},
-    rules::host::Operation,
+    options::Operation,
 };
 
 /// Whether a repair, a renewal or a restore by these plugins has left this file or folder.

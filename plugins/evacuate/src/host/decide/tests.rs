@@ -2,10 +2,10 @@
 
 mod steps;
 
-use upkeep::images::{Image, Images, means};
+use upkeep_node::images::{Image, Images, means};
 
 use super::{reboot::missing, *};
-use crate::{host::facts::*, rules::host::Operation};
+use crate::{host::facts::*, options::Operation};
 
 fn node(name: &str) -> Node {
     Node {
@@ -337,7 +337,7 @@ fn images_are_found_by_each_form_of_their_name() {
 #[test]
 fn an_unknown_pause_image_stops_the_prune() {
     let error = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| {
-        case.judge(Images::default(), &upkeep::images::Pruning::default())
+        case.judge(Images::default(), &upkeep_node::images::Pruning::default())
     })
     .unwrap_err();
     assert_eq!(error.hints(), ["name it with --keep-image"]);
@@ -376,7 +376,7 @@ fn a_digest_proves_no_pull_in_the_containerd_store_of_docker() {
         images.pause = vec!["pause".to_owned()];
         images.hides_origin = hides_origin;
         let judged = decide(&scene(1), &kubeadm(), Operation::PruneImages, |case| {
-            case.judge(images, &upkeep::images::Pruning::default())
+            case.judge(images, &upkeep_node::images::Pruning::default())
         });
         assert_eq!(judged.unwrap()[0].kept_because, wanted);
     }

@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use upkeep::{
     Error,
-    images::{self, Images},
     maintenance::Permit,
     ssh::{Host, HostError, Script, sections},
 };
+use upkeep_node::images::{self, Images};
 
 use super::facts::{Machine, Manifests, Proofs};
-use crate::rules::host::{HostOptions, Operation};
+use crate::options::{HostOptions, Operation};
 
 const READ: Script = Script::on_node(concat!(
     include_str!("main.sh"),
@@ -89,7 +89,7 @@ pub async fn read(host: &Host, options: &HostOptions, socket: &str, etcd: &str) 
     }
     let mut machine = parse::machine(&output);
     if machine.is_swapping || !machine.swap.is_empty() {
-        machine.allows_swap = Box::pin(upkeep::health::allows_swap(host)).await?;
+        machine.allows_swap = Box::pin(upkeep_node::health::allows_swap(host)).await?;
     }
     let has = |path: &str, id: &str| std::fs::read_to_string(path).is_ok_and(|own| own.trim() == id);
     machine.is_local = has("/proc/sys/kernel/random/boot_id", &machine.boot_id) && has("/etc/machine-id", &machine.id);

@@ -88,7 +88,7 @@ pub fn machine(output: &[u8]) -> Machine {
 
 /// Where its manifest puts the data of etcd.
 pub fn etcd_folder(output: &[u8]) -> Option<String> {
-    etcd_status::data_folder(&text(output, "etcd-manifest"))
+    upkeep_etcd::data_folder(&text(output, "etcd-manifest"))
 }
 
 fn certificate_names(output: &[u8]) -> CertificateNames {

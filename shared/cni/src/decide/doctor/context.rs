@@ -7,8 +7,11 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use upkeep::health::methods::on_nodes;
-use upkeep::ui::list;
+use upkeep::{
+    finding::{Finding, Level},
+    ui::list,
+};
+use upkeep_node::health::methods::on_nodes;
 
 use super::{
     commands,
@@ -25,7 +28,6 @@ use crate::{
     },
     facts::{Agent, Cluster, ClusterNode, Config, Local, Machine, PodError},
 };
-use upkeep::finding::{Finding, Level};
 
 /// How many nodes a finding names.
 const SHOWN: usize = 5;

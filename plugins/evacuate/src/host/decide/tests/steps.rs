@@ -3,7 +3,7 @@
 use upkeep::ssh::{Evidence, HostError};
 
 use super::*;
-use crate::rules::host::Operation::{Reboot, Rejoin, Reset, Shutdown};
+use crate::options::Operation::{Reboot, Rejoin, Reset, Shutdown};
 
 /// cp0 of three, after changes that are named by words.
 fn changed(words: &str) -> Scene {

@@ -1,0 +1,116 @@
+//! The commands with which k3s and RKE2 restore their etcd: one server becomes the only member, and the others join it.
+
+use upkeep::{installer::Bundle, ui::quoted};
+use upkeep_node::health::methods::{on_node, on_nodes};
+
+use super::{Cluster, cluster::Peer};
+
+/// Where the user puts a snapshot.
+const COPY: &str = "/root/restore.db";
+
+pub(super) fn on_each(nodes: &[String], line: &str) -> String {
+    on_nodes(&on_node("", line), "", nodes)
+}
+
+impl Cluster {
+    /// The nodes of members that SSH has not read. k3s and RKE2 do not name a member as its node.
+    pub(super) fn node_names<'a>(&'a self, unread: impl Iterator<Item = &'a Peer>) -> Vec<&'a str> {
+        match self.layout.distribution().is_some() && !self.unread.is_empty() {
+            true => self.unread.iter().map(|(node, _)| node.as_str()).collect(),
+            false => unread.map(|peer| peer.node.as_deref().unwrap_or(&peer.name)).collect(),
+        }
+    }
+
+    /// `best` keeps its data, unless there is a `snapshot`.
+    pub(super) fn reset_steps(&self, bundle: &Bundle, best: Option<&Peer>, snapshot: Option<&str>) -> Vec<String> {
+        let of_member = |peer: &Peer| self.node_of(peer).map(|node| node.name.clone()).or(peer.node.clone());
+        let read: Vec<String> = self.nodes.iter().map(|node| node.name.clone()).collect();
+        let any = || snapshot.and(read.first().cloned());
+        let first: String = best.and_then(of_member).or_else(any).unwrap_or("NODE".to_owned());
+        let address: &str = self.addresses.get(&first).map_or("ADDRESS", String::as_str);
+        let mut steps: Vec<String> =
+            Vec::from_iter(snapshot.map(|file| format!("copy {file} to {COPY} on node {first}")));
+        steps.push(match read.is_empty() {
+            true => format!("on each server, as root: '{}'", bundle.stop),
+            false => on_each(&read, bundle.stop),
+        });
+        steps.push(format!(
+            "with the flags of its unit, if it has any; {}",
+            on_node(&first, &reset(bundle, snapshot.is_some()))
+        ));
+        let others: Vec<String> = read.into_iter().filter(|name| *name != first).collect();
+        let join: String = join(bundle, address);
+        steps.push(match others.is_empty() {
+            true => format!(
+                "on each other server when it is back, as root: '{}; {join}'",
+                bundle.stop
+            ),
+            false => on_each(&others, &join),
+        });
+        let numbered = steps.iter().zip(1..);
+        numbered.map(|(step, number)| format!("{number}. {step}")).collect()
+    }
+}
+
+/// It refuses a reset while a setting names a server to join.
+fn reset(bundle: &Bundle, has_snapshot: bool) -> String {
+    let source: String = match has_snapshot {
+        true => format!(" --cluster-reset-restore-path={COPY}"),
+        false => String::new(),
+    };
+    let (program, unit) = (bundle.program, bundle.server_unit);
+    format!("{program} server --cluster-reset{source} --server= && systemctl start {unit}")
+}
+
+/// Without its data, the server that has created the cluster would create another one. So each gets a server to join.
+/// A flag overrides each file, and the installer writes `--server` into the unit, often with its value in the next line.
+fn join(bundle: &Bundle, address: &str) -> String {
+    let host: String = if address.contains(':') {
+        format!("[{address}]")
+    } else {
+        quoted(address)
+    };
+    let (data, settings, unit, port) = (bundle.data, bundle.settings, bundle.server_unit, bundle.join_port);
+    let url: String = format!("https://{host}:{port}");
+    format!(
+        "s={data}/server d={settings}.d; mv -T $s/db $s/db.$(date +%s); mkdir -p $d && \
+         printf \"server: {url}\\ntoken-file: $s/token\\n\" >$d/rejoin.yaml && {} && \
+         systemctl daemon-reload && systemctl start {unit}",
+        replace_flag(unit, &url)
+    )
+}
+
+fn replace_flag(unit: &str, url: &str) -> String {
+    format!(
+        "grep -l -e --server $(systemctl show --value -p FragmentPath -p DropInPaths {unit}) </dev/null | \
+         xargs -r sed -i -zE \"s#(--server[^a-z-]+)https://[][A-Za-z0-9.:-]+#\\1{url}#\""
+    )
+}
+
+#[cfg(all(test, target_os = "linux"))]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_flag_in_the_unit_names_the_new_server() {
+        let folder = tempfile::tempdir().unwrap();
+        let unit = folder.path().join("k3s.service");
+        for flags in [
+            "'--server' \\\n\t'https://OLD:6443' \\\n\t'--etcd-s3-endpoint=https://s3.example'",
+            "'--server=https://OLD:6443'",
+            "--server https://OLD:6443 --disable=traefik",
+            "--cluster-init",
+        ] {
+            std::fs::write(&unit, flags.replace("OLD", "lost.example")).unwrap();
+            let edit: String = replace_flag("k3s", "https://10.0.0.2:6443");
+            let script: String = format!("systemctl() {{ echo {}; }}; {edit}", unit.display());
+            let status = std::process::Command::new("sh").args(["-c", &script]).status();
+            assert!(status.unwrap().success());
+            assert_eq!(
+                std::fs::read_to_string(&unit).unwrap(),
+                flags.replace("OLD", "10.0.0.2")
+            );
+        }
+    }
+}

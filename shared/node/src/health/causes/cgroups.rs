@@ -1,0 +1,127 @@
+//! The cgroup driver of containerd 1.x. Since 1.31, the kubelet asks containerd 2 for its driver.
+
+use upkeep::ui::quoted;
+
+use super::Cause;
+use crate::health::{
+    Reading,
+    case::Case,
+    chain::State,
+    parts::Part,
+    settings::Setting,
+    steps::{editor, replace, then_restart, with_copy},
+};
+
+pub const CONTAINERD: Part = Part::Unit("containerd");
+/// The tables of the runtimes, in version 2 of the file.
+const RUNTIMES: &str = r#"plugins."io.containerd.grpc.v1.cri".containerd.runtimes"#;
+const RUNC_V2: &str = "io.containerd.runc.v2";
+const DEFAULTS: &str = r#"containerd config default | sed "s/SystemdCgroup = false/SystemdCgroup = true/" >"#;
+
+/// The name of the default runtime, if `containerd config dump` shows that it uses cgroupfs.
+fn with_cgroupfs(dump: &str) -> Option<&str> {
+    let mut table: &str = "";
+    let mut all: Vec<(&str, &str, &str)> = Vec::new();
+    for line in dump.lines().map(str::trim) {
+        match line.split_once(" = ") {
+            Some((key, value)) => all.push((table, key, value.trim_matches(['"', '\'']))),
+            None => table = line.trim_matches(['[', ']']),
+        }
+    }
+    let (.., name) = *all.iter().find(|(_, key, _)| *key == "default_runtime_name")?;
+    let value = |end: &str, wanted: &str| {
+        let table: String = format!("{RUNTIMES}.{name}{end}");
+        all.iter()
+            .find(|(own, key, _)| *own == table && *key == wanted)
+            .map(|(.., value)| *value)
+    };
+    // Other shims have other options. Without the line, the value is false.
+    let is_runc: bool = value("", "runtime_type") == Some(RUNC_V2);
+    (is_runc && value(".options", "SystemdCgroup") != Some("true")).then_some(name)
+}
+
+fn kubelet_uses_systemd(own: &Reading) -> bool {
+    own.kubelet_setting("--cgroup-driver", "cgroupDriver")
+        .is_some_and(|driver| driver.value == "systemd")
+}
+
+/// With cgroup v1, pods survive the difference.
+fn runtime_in_conflict(own: &Reading) -> Option<&str> {
+    let has_v2 = || {
+        own.entry("/sys/fs/cgroup/cgroup.controllers")
+            .is_some_and(|entry| entry.exists())
+    };
+    if own.runtimes() != [CONTAINERD] || !has_v2() || !kubelet_uses_systemd(own) {
+        return None;
+    }
+    let mut version = own.ask("version", "containerd")?.split(' ');
+    if !version.any(|word| word.trim_start_matches('v').starts_with("1.")) {
+        return None;
+    }
+    with_cgroupfs(own.ask("containerd", &own.configuration(CONTAINERD)?)?)
+}
+
+pub fn drivers_differ(own: &Reading) -> bool {
+    runtime_in_conflict(own).is_some()
+}
+
+/// The edit of a file that only disables the CRI, as that of Docker's package. Without that line, the driver is cgroupfs.
+pub fn instead_of_stub(case: &Case<'_>, file: &str) -> Option<String> {
+    let is_stub: bool = own_settings(case, file).all(|setting| setting.key == "disabled_plugins");
+    (is_stub && kubelet_uses_systemd(case.own)).then(|| with_copy(case, file, DEFAULTS))
+}
+
+fn own_settings<'a>(case: &'a Case<'_>, file: &'a str) -> impl Iterator<Item = &'a Setting> {
+    case.settings.iter().filter(move |setting| setting.file == file)
+}
+
+/// Nothing else can explain that symptom.
+pub fn without_other_symptom(case: &Case<'_>) -> Option<Cause> {
+    (case.symptom.state == State::OtherCgroups).then(|| cause(case))?
+}
+
+/// A static pod can be down for many other reasons, so this comes last.
+pub fn behind_static_pod(case: &Case<'_>) -> Option<Cause> {
+    (case.part.is_pod() && case.is_down()).then(|| cause(case))?
+}
+
+fn cause(case: &Case<'_>) -> Option<Cause> {
+    let name: &str = runtime_in_conflict(case.own)?;
+    let (runtime, file): (Case<'_>, String) = (case.about(CONTAINERD), case.own.configuration(CONTAINERD)?);
+    let text: &str = "the cgroup driver of the kubelet is systemd, and that of containerd is cgroupfs";
+    let cause = |hint: String| Cause::new("cgroup-driver", text, hint);
+    let lines: Vec<&Setting> = own_settings(&runtime, &file)
+        .filter(|setting| setting.key == "SystemdCgroup")
+        .collect();
+    Some(match lines[..] {
+        [only] if only.value == "false" => cause(replace(&runtime, only, "false", "true")).at(only),
+        _ => cause(add_setting(&runtime, &file, name))
+            .showing(&format!("{file} lacks SystemdCgroup = true for the runtime {name}"))
+            .about(&file),
+    })
+}
+
+fn add_setting(case: &Case<'_>, file: &str, runtime: &str) -> String {
+    if !case.own.has(file) {
+        let folder: &str = file.rsplit_once('/').unwrap_or_default().0;
+        return then_restart(
+            case,
+            &format!("mkdir -p {} && {DEFAULTS}{}", quoted(folder), quoted(file)),
+        );
+    }
+    let has_no_table: bool = case.with_value("version", "2").is_some()
+        && own_settings(case, file).all(|setting| !setting.text.contains("runtimes") && setting.key != "imports");
+    // A table of a runtime replaces its defaults, so it needs the type too.
+    let append: String = format!(
+        r#"printf "\n[%s]\nruntime_type = \"{RUNC_V2}\"\noptions = {{SystemdCgroup = true}}\n" "{}.runc" >>"#,
+        RUNTIMES.replace('"', "\\\"")
+    );
+    match instead_of_stub(case, file) {
+        Some(hint) => hint,
+        None if has_no_table && runtime == "runc" => with_copy(case, file, &append),
+        None => format!(
+            "set SystemdCgroup = true in [{RUNTIMES}.{runtime}.options]; {}",
+            editor(case, file, 1)
+        ),
+    }
+}

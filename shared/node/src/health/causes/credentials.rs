@@ -1,0 +1,158 @@
+//! Certificates and kubeconfigs that have expired or are missing.
+
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use jiff::Timestamp;
+use upkeep::{
+    installer::{Bundle, ETCD_SERVICE, Job},
+    ssh::repair_command,
+    tls::Shown,
+};
+
+use super::{Cause, names::inputs};
+use crate::health::{
+    Reading, Repair,
+    case::Case,
+    parts::{CA, KUBECONFIG, KUBELET},
+    settings::last,
+    steps::plugin,
+};
+
+const CURRENT: &str = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+const BOOTSTRAP: &str = "/etc/kubernetes/bootstrap-kubelet.conf";
+/// What kubeadm can issue again, below `/etc/kubernetes` and without `.crt` or `.key`.
+const ISSUED: [&str; 8] = [
+    "controller-manager.conf",
+    "scheduler.conf",
+    "pki/apiserver",
+    "pki/apiserver-kubelet-client",
+    "pki/apiserver-etcd-client",
+    "pki/front-proxy-client",
+    "pki/etcd/server",
+    "pki/etcd/peer",
+];
+
+/// During a rotation, a file also has the old one.
+pub fn latest(pem: &[u8]) -> Option<Shown> {
+    let all: Vec<Shown> = Shown::all(pem);
+    let subject: String = all.first()?.subject.clone();
+    all.into_iter()
+        .filter(|shown| shown.subject == subject)
+        .max_by_key(|shown| shown.not_after)
+}
+
+impl Reading {
+    fn embedded(&self, kubeconfig: &str, key: &str) -> Option<Shown> {
+        latest(
+            &STANDARD
+                .decode(last(self.settings_in(&[kubeconfig.to_owned()]), key)?.value)
+                .ok()?,
+        )
+    }
+
+    /// The name of the Node in the certificate of the kubelet.
+    pub(in crate::health) fn registered_name(&self) -> Option<String> {
+        let file: String = self.in_data(Bundle::KUBELET_CERTIFICATE).unwrap_or(CURRENT.to_owned());
+        let current: Option<Shown> = latest(self.ask("certificates", &file)?.as_bytes());
+        let shown: Option<Shown> = current.or_else(|| self.embedded(KUBECONFIG, "client-certificate-data"));
+        shown
+            .and_then(|shown| Some(shown.subject.strip_prefix("system:node:")?.to_owned()))
+            .or_else(|| self.kubelet_name())
+    }
+}
+
+/// Those that the part reads, with their files.
+pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
+    let own: &Reading = case.own;
+    // A kubelet starts with any certificate for its own port.
+    let needed = inputs(own, case.part)
+        .into_iter()
+        .filter(|input| case.part.is_pod() || !input.setting.key.contains("tls"));
+    let files = needed
+        .map(|input| input.path)
+        .filter(|path| path.ends_with(".crt") || path.ends_with(".pem"));
+    let files = files.chain(own.in_data(Bundle::KUBELET_CERTIFICATE).filter(|_| !case.is_down()));
+    let named = files.filter_map(|path| latest(own.ask("certificates", &path)?.as_bytes()).map(|shown| (path, shown)));
+    let embedded = own.kubeconfig(case.part).and_then(|file| {
+        own.embedded(&file, "client-certificate-data")
+            .map(|shown| (file, shown))
+    });
+    named.chain(embedded).collect()
+}
+
+pub fn expired(case: &Case<'_>) -> Option<Cause> {
+    let (file, shown) = certificates(case)
+        .into_iter()
+        .find(|(_, shown)| shown.not_after < case.own.now())?;
+    let is_own: bool = case.part == KUBELET && shown.subject.starts_with("system:node:");
+    let text: &str = if is_own {
+        "its client certificate has expired"
+    } else {
+        "a certificate has expired"
+    };
+    let of_installer: Option<String> = file
+        .starts_with(ETCD_SERVICE.certificates)
+        .then(|| case.own.installer().hint(&[Job::RenewEtcd], &case.own.node))
+        .flatten();
+    let by_hand = || {
+        (
+            of_installer.unwrap_or_else(|| {
+                format!("replace {file}: the plugins issue only the certificates of kubeadm, and no CA")
+            }),
+            None,
+        )
+    };
+    let (hint, repair) = renewal(case, &file)
+        .filter(|_| case.own.as_of_kubeadm(&file) != CA)
+        .unwrap_or_else(by_hand);
+    let evidence: String = format!(
+        "{file} was valid until {}",
+        Timestamp::from_second(shown.not_after).ok()?
+    );
+    Some(
+        Cause::new("expired-certificate", text, hint)
+            .showing(&evidence)
+            .about(&file)
+            .repaired_by(repair),
+    )
+}
+
+/// Whether a kubelet that runs has just been given a token for its certificate.
+pub fn is_requested(case: &Case<'_>) -> bool {
+    case.part == KUBELET
+        && !case.is_down()
+        && case
+            .own
+            .changed(BOOTSTRAP)
+            .is_some_and(|time| case.own.is_recent(time, 120))
+}
+
+/// How a plugin creates this file again. The key of a CA stays on its node.
+pub fn renewal(case: &Case<'_>, file: &str) -> Option<(String, Option<Repair>)> {
+    let own: &Reading = case.own;
+    let repair: String = format!("{} creates it", repair_command(&own.node));
+    let recover: String = format!(
+        "with the key of a valid CA on the node, {} issues it",
+        plugin("kubectl etcd-status", &["recover"])
+    );
+    let usual: String = own.as_of_kubeadm(file);
+    match usual.as_str() {
+        CA => own
+            .embedded(KUBECONFIG, "certificate-authority-data")
+            .filter(|_| own.is_same_file(file, CA))
+            .map(|_| (repair, Some(Repair::RestoreCa))),
+        KUBECONFIG | CURRENT if own.static_pods().is_empty() => {
+            case.with_value("--bootstrap-kubeconfig", BOOTSTRAP)?;
+            Some((
+                repair,
+                Some(Repair::Bootstrap(own.server(KUBELET).map(|server| server.value))),
+            ))
+        }
+        KUBECONFIG | CURRENT => Some((recover, None)),
+        _ => {
+            let name: &str = usual.strip_prefix("/etc/kubernetes/")?;
+            ISSUED
+                .contains(&name.trim_end_matches(".crt").trim_end_matches(".key"))
+                .then_some((recover, None))
+        }
+    }
+}

@@ -1,0 +1,204 @@
+//! Disks that are full or read-only, and the images that can make room.
+
+use upkeep::{
+    installer::Bundle,
+    ui::{human_bytes, quoted},
+};
+
+use super::{Cause, kernel};
+use crate::{
+    health::{
+        Reading, Repair, View,
+        case::Case,
+        chain::State,
+        objects::{is_server_down, node_object, pod_fields},
+        parts::{KUBELET, MANIFESTS},
+        steps::{on_node, plugin},
+        system::Disk,
+    },
+    images::{self, Image, Images, Pruning},
+};
+
+/// Where the runtimes write by default.
+const IMAGES: [&str; 3] = ["/var/lib/containerd", "/var/lib/docker", "/var/lib/containers"];
+/// Where the kubelet and etcd write.
+const FOLDERS: [&str; 4] = ["/var/lib/kubelet", "/var/lib/etcd", "/var/log/pods", "/run"];
+const LEAST_BYTES: u64 = 4 << 20;
+const LEAST_INODES: u64 = 16;
+
+fn image_folders(own: &Reading) -> Vec<String> {
+    let settings = own.runtimes().into_iter().flat_map(|part| own.settings(part));
+    let moved = settings.filter(|setting| ["root", "data-root"].contains(&setting.key.trim_start_matches('-')));
+    moved
+        .map(|setting| setting.value)
+        .chain(own.in_data(Bundle::IMAGES))
+        .chain(IMAGES.map(str::to_owned))
+        .collect()
+}
+
+fn disks(own: &Reading) -> Vec<Disk<'_>> {
+    let moved: Option<String> = own.setting(KUBELET, "--root-dir").map(|setting| setting.value);
+    let folders = image_folders(own)
+        .into_iter()
+        .chain(moved)
+        .chain(own.in_data("server/db"))
+        .chain(FOLDERS.map(str::to_owned));
+    folders
+        .filter_map(|folder| own.disk(&folder))
+        .filter(|disk| disk.size > 0)
+        .collect()
+}
+
+fn is_out_of_bytes(disk: &Disk<'_>) -> bool {
+    disk.free < LEAST_BYTES
+}
+
+fn is_out_of_inodes(disk: &Disk<'_>) -> bool {
+    disk.inodes > 0 && disk.free_inodes < LEAST_INODES
+}
+
+/// What has run out counts first, and then the smaller share.
+fn needs_inodes(disk: &Disk<'_>) -> bool {
+    let has_smaller_share: bool = percent(disk.free_inodes, disk.inodes) < percent(disk.free, disk.size);
+    !is_out_of_bytes(disk) && (is_out_of_inodes(disk) || has_smaller_share)
+}
+
+/// One that takes no more writes.
+pub fn failed_disk(own: &Reading) -> Option<Disk<'_>> {
+    let has_failed = |disk: &Disk<'_>| disk.is_read_only || is_out_of_bytes(disk) || is_out_of_inodes(disk);
+    disks(own).into_iter().find(has_failed)
+}
+
+fn percent(free: u64, all: u64) -> u64 {
+    free.saturating_mul(100).checked_div(all).unwrap_or(100)
+}
+
+pub fn full(case: &Case<'_>) -> Option<Cause> {
+    let own: &Reading = case.own;
+    let fullest = || {
+        let left = |disk: &Disk<'_>| percent(disk.free, disk.size).min(percent(disk.free_inodes, disk.inodes));
+        // The kubelet keeps the condition for five minutes after its cause.
+        disks(own)
+            .into_iter()
+            .min_by_key(left)
+            .filter(|disk| left(disk) < 20 && case.symptom.state == State::DiskPressure)
+    };
+    let disk: Disk<'_> = failed_disk(own).or_else(fullest)?;
+    let mount: String = quoted(disk.mount);
+    if disk.is_read_only {
+        return Some(kernel::read_only(own, &mount, kernel::device_at(own, disk.mount)));
+    }
+    let has_images: bool = image_folders(own)
+        .iter()
+        .filter_map(|folder| own.disk(folder))
+        .any(|other| other.mount == disk.mount);
+    let pruning: Pruning = case.pruning.cloned().unwrap_or_default();
+    let unused: Vec<Image> = has_images
+        .then(|| unused_images(own, &pruning))
+        .flatten()
+        .unwrap_or_default();
+    let offer: String = match unused.is_empty() || pruning.is_allowed {
+        true => String::new(),
+        false => format!("{}; or ", pruning_step(own, &unused, &pruning)),
+    };
+    let prune: Option<Repair> = (pruning.is_allowed && !unused.is_empty()).then_some(Repair::PruneImages(unused));
+    let usage = |flag: &str| on_node(&own.node, &format!("du -xS {flag} {mount} | sort -h | tail"));
+    if needs_inodes(&disk) {
+        let text: String = format!(
+            "the disk at {mount} is full: {} of {} inodes are free",
+            disk.free_inodes, disk.inodes
+        );
+        return Some(
+            Cause::new(
+                "full-disk",
+                text,
+                format!("{offer}delete files; to find them, {}", usage("--inodes")),
+            )
+            .of_host()
+            .repaired_by(prune),
+        );
+    }
+    let text: String = format!(
+        "the disk at {mount} is full: {} of {} are free",
+        human_bytes(disk.free),
+        human_bytes(disk.size)
+    );
+    let cause = Cause::new(
+        "full-disk",
+        text,
+        format!(
+            "{offer}free space, or enlarge the disk; for its largest folders, {}",
+            usage("-h")
+        ),
+    );
+    let largest = own
+        .ask("largest", disk.mount)
+        .unwrap_or_default()
+        .lines()
+        .filter_map(|line| {
+            let (size, path) = line.split_once(' ')?;
+            Some(format!(
+                "{path} has {}",
+                human_bytes(size.parse::<u64>().ok()?.saturating_mul(1024))
+            ))
+        });
+    Some(largest.fold(cause.of_host().repaired_by(prune), |cause, line| cause.showing(&line)))
+}
+
+/// The command that repairs this node and may remove images.
+fn pruning_step(own: &Reading, unused: &[Image], pruning: &Pruning) -> String {
+    let allowed = Pruning {
+        is_allowed: true,
+        ..pruning.clone()
+    };
+    let (flags, node): (Vec<String>, String) = (allowed.flags(), format!("node/{}", own.node));
+    let (program, words): (&str, Vec<&str>) = match is_server_down(own) {
+        true => ("kubectl etcd-status", vec!["recover"]),
+        false => ("kubectl evacuate", vec![&node, "--repair"]),
+    };
+    let words: Vec<&str> = words.into_iter().chain(flags.iter().map(String::as_str)).collect();
+    format!(
+        "to remove {} that no pod uses now, run {}",
+        images::amount(unused),
+        plugin(program, &words)
+    )
+}
+
+impl Reading {
+    /// A request would start a stopped Docker.
+    pub(in crate::health) fn images(&self) -> Option<Images> {
+        self.process(self.runtime()?)?;
+        images::parse(self.ask("images", "")?.as_bytes()).ok()
+    }
+}
+
+/// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
+pub fn unused_images(own: &Reading, pruning: &Pruning) -> Option<Vec<Image>> {
+    let of_pods: Vec<(&str, &str)> = match is_server_down(own) {
+        true => Vec::new(),
+        false => {
+            // After a drain, the images of its pods look unused.
+            node_object(own, &View::default()).filter(|node| node["spec"]["unschedulable"] != true)?;
+            pod_fields(own)?
+        }
+    };
+    let mut images: Images = own
+        .images()
+        .filter(|images| images.protects_pause(&Pruning::default()) && !images.used.is_empty())?;
+    let manifests: Vec<String> = own
+        .folder(MANIFESTS)
+        .map(|name| format!("{MANIFESTS}/{name}"))
+        .collect();
+    let of_manifests = own
+        .settings_in(&manifests)
+        .into_iter()
+        .filter(|setting| setting.key == "image");
+    images.used.extend(of_manifests.map(|setting| setting.value));
+    images
+        .used
+        .extend(of_pods.into_iter().map(|(_, value)| value.to_owned()));
+    let mut unused: Vec<Image> = images.all.clone();
+    unused.retain(|image| images::kept(image, &images, pruning).is_none());
+    unused.sort_by(|one, other| one.id.cmp(&other.id));
+    Some(unused)
+}

@@ -1,0 +1,176 @@
+//! The stored state of a program, as a power cut can damage it. The step sets it aside, and deletes nothing.
+
+use upkeep::{installer::Bundle, ui::quoted};
+
+use super::{super::Cause, bolt};
+use crate::health::{
+    Link, Reading,
+    case::Case,
+    chain::State,
+    logs,
+    parts::Part,
+    reading::Entry,
+    steps::{on_node, plugin, then_restart},
+};
+
+/// A database of a runtime.
+struct Database {
+    unit: &'static str,
+    /// Below the folder of that unit.
+    file: &'static str,
+    /// A part of the names of the functions that use it. The first entry that fits a stack trace counts.
+    user: &'static str,
+    /// What the user loses with it.
+    cost: &'static str,
+}
+
+const IMAGES: &str = "containerd forgets its containers and images, so the node has to pull each image again";
+#[rustfmt::skip]
+const DATABASES: [Database; 5] = [
+    Database { unit: "containerd", file: "io.containerd.snapshotter.v1.overlayfs/metadata.db", user: "snapshots/storage", cost: IMAGES },
+    Database { unit: "containerd", file: "io.containerd.metadata.v1.bolt/meta.db", user: "containerd", cost: IMAGES },
+    Database { unit: "docker", file: "network/files/local-kv.db", user: "libnetwork", cost: "Docker forgets the networks that users have created" },
+    Database { unit: "docker", file: "volumes/metadata.db", user: "volume", cost: "Docker forgets the labels and options of its volumes" },
+    Database { unit: "docker", file: "buildkit/cache.db", user: "buildkit", cost: "Docker forgets its build cache" },
+];
+/// containerd ends with it if its database has two containers with one name.
+const CONTRADICTION: &str = "failed to recover state";
+
+fn folder(case: &Case<'_>) -> String {
+    if let Some(folder) = case.own.in_data(Bundle::IMAGES) {
+        return folder;
+    }
+    let mut roots = case
+        .settings
+        .iter()
+        .filter(|setting| ["root", "--root", "data-root", "--data-root"].contains(&setting.key.as_str()));
+    roots
+        .find_map(|setting| setting.path())
+        .map_or_else(|| format!("/var/lib/{}", case.part.name()), str::to_owned)
+}
+
+/// A panic names no file, so this opens each database of the runtime. containerd also starts with a damaged one, and then
+/// lacks its images.
+pub fn damaged(case: &Case<'_>) -> Option<Cause> {
+    let (link, state) = (case.symptom.link, &case.symptom.state);
+    let is_in_use: bool = (link, state) != (Link::Runtime, &State::Down);
+    let starts_no_pod: bool = link == Link::PodNetwork || (case.part.is_pod() && case.is_down());
+    match (link, state) {
+        (_, State::Down) if case.own.is_bundle(case.part) => damaged_database(case, false),
+        (Link::Runtime, State::Down | State::Silent) => damaged_database(case, is_in_use),
+        _ if starts_no_pod => damaged_database(&case.about(case.own.runtime()?), is_in_use),
+        _ => None,
+    }
+}
+
+fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
+    let own: &Reading = case.own;
+    let unit: &str = if own.is_bundle(case.part) {
+        "containerd"
+    } else {
+        case.part.name()
+    };
+    let root: String = Some(folder(case)).filter(|root| quoted(root) == *root)?;
+    let path = |database: &Database| format!("{root}/{}", database.file);
+    let mut databases = DATABASES
+        .iter()
+        .filter(|database| database.unit == unit && own.has(&path(database)));
+    let opened = databases
+        .clone()
+        .find_map(|database| Some((database, bolt::defect(own, &path(database), is_in_use)?)));
+    let (database, defect): (&Database, &str) = opened.or_else(|| {
+        // A runtime that runs also logs what tenants send.
+        if is_in_use {
+            return None;
+        }
+        if case.last_errors().iter().any(|error| error.contains(CONTRADICTION)) {
+            return Some((databases.next_back()?, "contradicts itself"));
+        }
+        let since: i64 = logs::last_start(own, case.part)?;
+        let trace: &str = own
+            .ask("trace", &format!("{unit} {since}"))
+            .filter(|trace| trace.contains("bbolt"))?;
+        Some((
+            databases.find(|database| trace.contains(database.user))?,
+            "has a damaged page",
+        ))
+    })?;
+    let step: String = match unit {
+        "containerd" => start_empty(own, &root)?,
+        _ => then_restart(case, &set_aside(&path(database))),
+    };
+    let cause = Cause::new(
+        "damaged-state",
+        format!("its database {} {defect}", path(database)),
+        format!("to set it aside, {step}; {}", database.cost),
+    );
+    let error = case.last_errors().iter().take(1);
+    Some(
+        error
+            .fold(cause, |cause, line| cause.showing(line))
+            .about(&path(database)),
+    )
+}
+
+/// The databases of containerd refer to each other and to its snapshots. Containers that still run would be orphans. The
+/// folder can be a mount point.
+fn start_empty(own: &Reading, root: &str) -> Option<String> {
+    let (stop, start): (&str, String) = match own.bundled().map(|own| own.unit().name()) {
+        Some(unit) => (unit, format!("systemctl start {unit}")),
+        None => (
+            "kubelet containerd",
+            "systemctl reset-failed containerd && systemctl start containerd kubelet".to_owned(),
+        ),
+    };
+    let aside: String =
+        format!("systemctl stop {stop}; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d");
+    Some(match own.ask("running", "containerd-shim")? {
+        "" => on_node(&own.node, &format!("{aside} && {start}")),
+        // Its etcd member may be needed for the quorum, which evacuate checks.
+        _ if own.is_control_plane() => format!(
+            "{}; then, to end its old containers, run {}",
+            on_node(&own.node, &aside),
+            plugin("kubectl evacuate", &[&format!("node/{}", own.node), "--reboot"])
+        ),
+        _ => on_node(&own.node, &format!("{aside} && systemctl reboot")),
+    })
+}
+
+fn set_aside(path: &str) -> String {
+    format!("mv {path} {path}.damaged.$(date +%s)")
+}
+
+/// A file that a unit has written itself, and that its last error rejects. A setting or a certificate is none.
+pub fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
+    let (Part::Unit(_), State::Down) = (case.part, &case.symptom.state) else {
+        return None;
+    };
+    let is_of_kubelet: bool = case.own.is_bundle(case.part) && path.starts_with("/var/lib/kubelet/");
+    let is_state: bool = (is_of_kubelet || path.starts_with(&format!("{}/", folder(case))))
+        && !path.contains("/pki/")
+        && !case.own.files(case.part).iter().any(|file| file == path)
+        && matches!(case.own.entry(path)?, Entry::File | Entry::Empty);
+    is_state.then(|| {
+        let step: String = then_restart(case, &set_aside(path));
+        let hint: String = format!(
+            "to set it aside, {step}; {} then forgets what it had recorded there",
+            case.part
+        );
+        Cause::new("damaged-state", format!("it cannot read its state in {path}"), hint).about(path)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::health::tests::Recorded;
+
+    #[test]
+    fn a_control_plane_node_reboots_only_after_a_check_of_the_quorum() {
+        let node = Recorded::open("control-plane").set("running containerd-shim", "1");
+        let step: String = super::start_empty(&node.own, "/var/lib/containerd").unwrap_or_default();
+        assert!(
+            step.contains("--reboot") && !step.contains("systemctl reboot"),
+            "{step}"
+        );
+    }
+}

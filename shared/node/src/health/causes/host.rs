@@ -1,0 +1,81 @@
+//! The clock, the name and swap.
+
+use std::time::Duration;
+
+use upkeep::{
+    machine::DISABLE_FSTAB_SWAP,
+    ui::{command, human_duration},
+};
+
+use super::{Cause, credentials};
+use crate::health::{
+    Link, Reading, Repair, Swap,
+    case::Case,
+    parts::KUBELET,
+    steps::{on_node, replace, then_restart},
+};
+
+/// In seconds.
+const LARGE_SKEW: u64 = 120;
+/// A service that already runs can wait half an hour before it asks its server again.
+pub const SET_CLOCK: &str = "timedatectl set-ntp false && timedatectl set-ntp true";
+
+pub fn difference_of_clock(own: &Reading) -> Option<String> {
+    let skew: u64 = Some(own.skew.unsigned_abs()).filter(|skew| *skew > LARGE_SKEW)?;
+    let direction: &str = if own.skew > 0 { "ahead of" } else { "behind" };
+    Some(format!(
+        "its clock is {} {direction} yours",
+        human_duration(Duration::from_secs(skew))
+    ))
+}
+
+/// A difference matters only if it makes a certificate invalid.
+pub fn clock(case: &Case<'_>) -> Option<Cause> {
+    let own: &Reading = case.own;
+    let difference: String = difference_of_clock(own)?;
+    let (file, _) = credentials::certificates(case).into_iter().find(|(_, shown)| {
+        let valid = shown.not_before..=shown.not_after;
+        !valid.contains(&own.now()) && valid.contains(&own.now().saturating_sub(own.skew))
+    })?;
+    let text: String = format!("{difference}, so {file} is not valid there");
+    Some(Cause::new("clock", text, on_node(&own.node, SET_CLOCK)).of_host())
+}
+
+pub fn name(case: &Case<'_>) -> Option<Cause> {
+    (case.part == KUBELET && case.symptom.link >= Link::Access).then_some(())?;
+    let (now, registered) = (case.own.kubelet_name()?, case.own.registered_name()?);
+    // A cloud provider chooses the name itself.
+    (now != registered && case.own.setting(KUBELET, "--cloud-provider").is_none()).then_some(())?;
+    let text: String = format!("its name is now {now}, and its certificate is for the node {registered}");
+    Some(match case.own.setting(KUBELET, "--hostname-override") {
+        Some(setting) => Cause::new("name", text, replace(case, &setting, &setting.value, &registered)).at(&setting),
+        None => Cause::new(
+            "name",
+            text,
+            then_restart(case, &command("hostnamectl set-hostname --", [registered.as_str()])),
+        )
+        .of_host()
+        .until_join(),
+    })
+}
+
+pub fn swap(case: &Case<'_>) -> Option<Cause> {
+    (case.part == KUBELET && case.is_down()).then_some(())?;
+    // A lost configuration can have allowed it.
+    case.own
+        .configuration(KUBELET)
+        .is_none_or(|file| case.own.has(&file))
+        .then_some(())?;
+    let line: String =
+        format!("swapoff -a; {DISABLE_FSTAB_SWAP}; systemctl mask swap.target; systemctl restart kubelet");
+    let hint: String = on_node(&case.own.node, &line);
+    match case.own.swap() {
+        Swap::Harmless => None,
+        Swap::Removable => Some(Cause::new("swap", "swap is on", hint).repaired_by(Some(Repair::SwapOff))),
+        Swap::TooLarge => Some(Cause::new(
+            "swap",
+            "swap is on, and its content does not fit into memory",
+            format!("free memory; then {hint}"),
+        )),
+    }
+}

@@ -1,0 +1,317 @@
+//! What a setting names must exist: programs, files, mounts, sockets and addresses.
+
+use std::net::IpAddr;
+
+use serde_json::Value;
+use upkeep::ui::{command, quoted};
+
+use super::{Cause, credentials, lost::restore};
+use crate::health::{
+    Link, Reading, Repair,
+    case::Case,
+    chain::State,
+    parts::{CA, CONFIG, KUBELET, Part},
+    reading::Entry,
+    settings::{Setting, is_slip},
+    steps::{by_reference, correct, editor, on_node, replace, similar_path, then_restart},
+    system::authority,
+};
+
+/// The ends of keys, in lower case, that name what a program reads. Other paths are created on demand.
+const READ: [&str; 9] = [
+    "file",
+    "config",
+    "conf",
+    "key",
+    "cert",
+    "certificate",
+    "authority",
+    "execstart",
+    "binaryname",
+];
+/// Parts of such keys whose files need not exist.
+const OPTIONAL: [&str; 7] = ["write-", "bootstrap", "log", "lock", "pid", "resolv", "etcdctl_"];
+const NEVER_EMPTY: [&str; 5] = [".crt", ".key", ".pem", ".pub", ".yaml"];
+/// Parts of keys with an address of the node itself.
+const OWN_ADDRESS: [&str; 4] = ["node-ip", "bind-address", "listen-", "BindAddress"];
+
+/// A file that a part reads.
+pub struct Input {
+    pub setting: Setting,
+    /// On the node.
+    pub path: String,
+}
+
+fn names_input(setting: &Setting) -> bool {
+    let key: String = setting.key.to_ascii_lowercase();
+    READ.iter().any(|end| key.ends_with(end)) && !OPTIONAL.iter().any(|part| key.contains(part))
+}
+
+pub fn inputs(own: &Reading, part: Part) -> Vec<Input> {
+    let all: Vec<Setting> = own.settings(part);
+    let is_overridden =
+        |at: usize| all[at].key != "EnvironmentFile" && all[at + 1..].iter().any(|later| later.key == all[at].key);
+    let named = all
+        .iter()
+        .enumerate()
+        .filter(|(at, setting)| names_input(setting) && !is_overridden(*at));
+    let each = named.filter_map(|(_, setting)| {
+        Some(Input {
+            path: own.on_host(part, setting.path()?)?,
+            setting: setting.clone(),
+        })
+    });
+    each.collect()
+}
+
+/// A repair would be in vain while another file needs the user, so that one comes first.
+pub fn files(case: &Case<'_>) -> Option<Cause> {
+    // A runtime starts without the files of its registries and handlers.
+    let is_runtime_down: bool = case.symptom.link == Link::Runtime && case.is_down();
+    let lenient: Option<String> = case.own.configuration(case.part).filter(|_| is_runtime_down);
+    let needed = inputs(case.own, case.part)
+        .into_iter()
+        .filter(|input| lenient.as_ref() != Some(&input.setting.file));
+    let all = needed.filter_map(|input| missing(case, &input.setting, &input.path));
+    all.min_by_key(|cause| cause.repair.as_ref().map(|repair| *repair != Repair::RestoreCa))
+}
+
+fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
+    let is_program: bool = setting.key == "ExecStart";
+    let defect: &str = match case.own.entry(path)? {
+        Entry::File if is_program => {
+            let hint: String = then_restart(case, &command("chmod +x", [path]));
+            return Some(Cause::new("missing-file", format!("{path} is not executable"), hint).at(setting));
+        }
+        Entry::Empty
+            if !is_program
+                && !setting.key.ends_with("kubeconfig")
+                && !NEVER_EMPTY.iter().any(|end| path.ends_with(end)) =>
+        {
+            return None;
+        }
+        entry => entry.defect()?,
+    };
+    let cause = |hint: String| Cause::new("missing-file", format!("{path} {defect}"), hint).at(setting);
+    if let Some((hint, repair)) = credentials::renewal(case, path) {
+        return (!credentials::is_requested(case)).then(|| cause(hint).about(path).repaired_by(repair));
+    }
+    if [CONFIG, CA, case.own.installer().kubelet_config].contains(&case.own.as_of_kubeadm(path).as_str()) {
+        return Some(cause(restore(case, path)).about(path).until_join());
+    }
+    Some(match other_path(case, setting, path) {
+        Some(hint) => cause(hint),
+        None => cause(restore(case, path)).about(path),
+    })
+}
+
+/// The edit, if the setting is more likely wrong than the file.
+pub fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
+    let installed = || {
+        let found: &str = case.own.ask(
+            "program",
+            path.rsplit('/').next().filter(|_| setting.key == "ExecStart")?,
+        )?;
+        (found.starts_with('/') && found != path).then(|| found.to_owned())
+    };
+    // `ca.key` is no substitute for `sa.key`.
+    let is_free = |other: &String| other.len() != path.len() || !case.own.as_of_kubeadm(other).contains("/pki/");
+    let similar: Option<String> = installed().or_else(|| similar_path(case, path).filter(is_free));
+    let has_reference: bool = case
+        .differences()
+        .iter()
+        .any(|one| one.own.as_ref() == Some(setting) && one.usual.is_some());
+    match similar.filter(|_| setting.value.contains(path)) {
+        _ if has_reference => by_reference(case, setting),
+        Some(other) => Some(format!(
+            "{other} exists; to use it, {}",
+            replace(case, setting, path, &other)
+        )),
+        None => None,
+    }
+}
+
+/// A flag of a static pod names a path in its container.
+pub fn volumes(case: &Case<'_>) -> Option<Cause> {
+    (case.part.is_pod() && case.is_down()).then_some(())?;
+    let own: &Reading = case.own;
+    let pod: Value = own.document(&case.part.manifest());
+    let needed: Vec<Input> = inputs(own, case.part);
+    let of_volume = pod["spec"]["volumes"].as_array()?.iter().find_map(|volume| {
+        let path: &str = volume["hostPath"]["path"].as_str()?;
+        let setting: &Setting = case.with_value("path", path)?;
+        // The kubelet creates a misspelt path of the other types, and leaves it empty.
+        let is_required: bool = ["File", "Directory", "Socket"]
+            .iter()
+            .any(|kind| volume["hostPath"]["type"] == *kind);
+        let is_missing: bool = is_required && own.entry(path)? == Entry::Missing;
+        let lacks_input: bool = needed.iter().any(|input| {
+            input.path.starts_with(path)
+                && own.entry(&input.path).and_then(Entry::defect).is_some()
+                && own.has(&input.setting.value)
+        });
+        let hint = || other_path(case, setting, path).unwrap_or_else(|| restore(case, path));
+        (is_missing || lacks_input).then(|| {
+            Cause::new(
+                "missing-volume",
+                format!("its volume {path} is missing, or lacks its files"),
+                hint(),
+            )
+            .at(setting)
+        })
+    });
+    of_volume.or_else(|| unmounted(case))
+}
+
+/// The image can have such a file, so an error has to name it.
+fn unmounted(case: &Case<'_>) -> Option<Cause> {
+    case.settings
+        .iter()
+        .filter(|setting| setting.is_flag() && names_input(setting))
+        .find_map(|setting| {
+            let path: &str = setting
+                .path()
+                .filter(|path| case.own.on_host(case.part, path).is_none())?;
+            case.errors().iter().find(|line| line.contains(path))?;
+            if case.own.entry(path)? == Entry::Missing {
+                let hint: String = other_path(case, setting, path).unwrap_or_else(|| correct(case, setting));
+                return Some(Cause::new("missing-file", format!("{path} does not exist"), hint).at(setting));
+            }
+            let text: String = format!("no volume of its pod has {path}");
+            let slip = case
+                .differences()
+                .iter()
+                .find(|one| one.is_slip())
+                .and_then(|one| one.own.as_ref());
+            Some(match slip {
+                Some(slip) => Cause::new("not-mounted", text, correct(case, slip)).at(slip),
+                None => {
+                    let hint: String = format!(
+                        "add a hostPath volume and a volumeMount for it; {}",
+                        editor(case, &setting.file, setting.line)
+                    );
+                    Cause::new("not-mounted", text, hint).at(setting)
+                }
+            })
+        })
+}
+
+/// The runtime runs, and the socket of the kubelet does not exist.
+pub fn socket(case: &Case<'_>) -> Option<Cause> {
+    let (own, name) = (case.own, case.part.name());
+    (["containerd", "crio", "cri-docker"].contains(&name) && case.symptom.state == State::Silent).then_some(())?;
+    let wanted: &str = own
+        .socket()
+        .filter(|socket| own.entry(socket) == Some(Entry::Missing))?;
+    let plain: &str = wanted.trim_start_matches("/var");
+    let cause = |hint: String| Cause::new("missing-socket", format!("the socket {wanted} does not exist"), hint);
+    let is_usual: bool = [
+        "/run/containerd/containerd.sock",
+        "/run/crio/crio.sock",
+        "/run/cri-dockerd.sock",
+    ]
+    .contains(&plain);
+    if !is_usual {
+        let setting: Setting = own.kubelet_setting("--container-runtime-endpoint", "containerRuntimeEndpoint")?;
+        let kubelet: Case<'_> = case.about(KUBELET);
+        return Some(
+            cause(other_path(&kubelet, &setting, wanted).unwrap_or_else(|| correct(&kubelet, &setting))).at(&setting),
+        );
+    }
+    let listens = case
+        .settings
+        .iter()
+        .find(|setting| ["address", "listen"].contains(&setting.key.as_str()) && setting.path().is_some());
+    Some(
+        match listens.filter(|setting| setting.value.trim_start_matches("/var") != plain) {
+            Some(setting) => cause(replace(case, setting, &setting.value, plain)).at(setting),
+            None => cause(on_node(&own.node, &format!("systemctl restart {name}")))
+                .repaired_by(Some(Repair::Restart(name.to_owned()))),
+        },
+    )
+}
+
+/// The CNI has installed its files in the usual folder, and a setting names an empty one.
+pub fn cni_folders(case: &Case<'_>) -> Option<Cause> {
+    (case.symptom.link == Link::PodNetwork).then_some(())?;
+    let own: &Reading = case.own;
+    own.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {
+        let case: Case<'_> = case.about(part);
+        case.settings.iter().find_map(|setting| {
+            let usual: &str = match setting.key.as_str() {
+                "conf_dir" | "network_dir" | "--cni-conf-dir" => "/etc/cni/net.d",
+                "bin_dir" | "bin_dirs" | "--cni-bin-dir" => "/opt/cni/bin",
+                _ => return None,
+            };
+            let named: &str = setting.path()?;
+            (own.ask("folder", named)?.is_empty() && own.folder(usual).next().is_some()).then(|| {
+                let text: String = format!("{part} looks for the CNI in {named}, and its files are in {usual}");
+                Cause::new("cni-folder", text, replace(&case, setting, named, usual)).at(setting)
+            })
+        })
+    })
+}
+
+pub fn addresses(case: &Case<'_>) -> Option<Cause> {
+    (!case.own.addresses().is_empty()).then_some(())?;
+    // A kubelet starts with a foreign address, and only fails to report it.
+    let matters = |setting: &Setting| {
+        case.part.is_pod()
+            || case.own.is_bundle(case.part)
+            || (setting.key == "--node-ip" && case.symptom.state == State::NotReporting)
+    };
+    let is_own = |setting: &&Setting| {
+        matters(setting) && (setting.key == "host" || OWN_ADDRESS.iter().any(|part| setting.key.contains(part)))
+    };
+    case.settings.iter().filter(is_own).find_map(|setting| {
+        let mut hosts = setting
+            .value
+            .split(',')
+            .map(|one| authority(one).map_or_else(|| one.to_owned(), |(host, _)| host));
+        let lost: String = hosts.find(|host| host.parse::<IpAddr>().is_ok() && !case.own.is_own(host))?;
+        let now: String = case.own.main_address();
+        let has_moved: bool = case.settings.iter().filter(|other| other.value.contains(&lost)).count() > 1;
+        let hint: String = match has_moved {
+            true => format!(
+"its certificates and its etcd member have {lost}, so make that its static address; if no other machine has it, this adds it until the next boot, {}",
+on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart {}", quoted(case.own.interface(&now)?), case.own.kubelet().name()))),
+            false if is_slip(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
+            false => format!(
+                "give the node that address again; or to use {now}, {}",
+                replace(case, setting, &lost, &now)
+            ),
+        };
+        Some(
+            Cause::new(
+                "foreign-address",
+                format!("the node has the address {now}, not {lost}"),
+                hint,
+            )
+            .at(setting),
+        )
+    })
+}
+
+/// k3s ends if the interface of its Flannel has no address.
+pub fn interfaces(case: &Case<'_>) -> Option<Cause> {
+    let own: &Reading = case.own;
+    let setting: Setting = own.option("flannel-iface").filter(|_| case.is_down())?;
+    let is_named = |line: &str| line.split_whitespace().nth(1) == Some(setting.value.as_str());
+    if own.ask("addresses", "")?.lines().any(is_named) {
+        return None;
+    }
+    let (address, wanted): (String, &str) = (own.main_address(), &setting.value);
+    let other: &str = own.interface(&address)?;
+    let hint: String = format!(
+        "bring that interface up; or to use {other}, which has {address}, {}",
+        replace(case, &setting, wanted, other)
+    );
+    Some(
+        Cause::new(
+            "no-interface",
+            format!("the node has no interface {wanted} with an address"),
+            hint,
+        )
+        .at(&setting),
+    )
+}

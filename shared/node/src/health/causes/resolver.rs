@@ -1,0 +1,96 @@
+//! The file from which the kubelet takes the name servers of pods. Without it, no pod gets a sandbox.
+
+use std::net::IpAddr;
+
+use super::{Cause, lost::restore, names::other_path};
+use crate::health::{
+    Link, Reading,
+    case::Case,
+    parts::KUBELET,
+    reading::Entry,
+    settings::Setting,
+    steps::{on_node, replace},
+};
+
+pub const DEFAULT: &str = "/etc/resolv.conf";
+const RESOLVED: &str = "systemd-resolved";
+
+pub struct Lost {
+    /// Nothing for the default.
+    setting: Option<Setting>,
+    pub path: String,
+}
+
+/// Only a setting that the running kubelet has read counts.
+pub fn lost_resolver(own: &Reading) -> Option<Lost> {
+    let started: i64 = own.now() - own.process(KUBELET)?.age;
+    // A bundle chooses its default itself.
+    let configuration: Option<String> = own.configuration(KUBELET).filter(|_| own.bundled().is_none());
+    if own.bundled().is_none() {
+        own.file(configuration.as_ref()?).filter(|text| !text.is_empty())?;
+    }
+    let setting: Option<Setting> = own.resolver_setting();
+    let (path, file): (&str, &str) = match &setting {
+        Some(setting) => (setting.path()?, &setting.file),
+        None => (DEFAULT, configuration.as_ref()?),
+    };
+    (own.entry(path)? == Entry::Missing && own.changed(file)? <= started + 1).then(|| Lost {
+        path: path.to_owned(),
+        setting: setting.clone(),
+    })
+}
+
+pub fn missing_file(case: &Case<'_>) -> Option<Cause> {
+    let needs_sandbox: bool =
+        [Link::Host, Link::PodNetwork].contains(&case.symptom.link) || (case.part.is_pod() && case.is_down());
+    if !needs_sandbox {
+        return None;
+    }
+    let lost: Lost = lost_resolver(case.own)?;
+    let text: String = format!("{}, the resolver file for pods, does not exist", lost.path);
+    let cause = Cause::new("missing-resolver", text, step(&case.about(case.own.kubelet()), &lost));
+    Some(lost.setting.iter().fold(cause, Cause::at).about(&lost.path))
+}
+
+fn step(kubelet: &Case<'_>, Lost { setting, path }: &Lost) -> String {
+    let own: &Reading = kubelet.own;
+    // In a pod, a loopback address is that pod itself.
+    let usual: Vec<IpAddr> = own.name_servers(DEFAULT);
+    let is_usable: bool = !usual.is_empty() && !usual.iter().any(IpAddr::is_loopback);
+    let by_setting = setting.as_ref().and_then(|setting| {
+        let by_default = || format!("to use {DEFAULT}, {}", replace(kubelet, setting, path, DEFAULT));
+        other_path(kubelet, setting, path).or_else(|| is_usable.then(by_default))
+    });
+    by_setting
+        .or_else(|| start_resolved(own, path))
+        .or_else(|| servers_of_peer(kubelet, path))
+        .unwrap_or_else(|| restore(kubelet, path))
+}
+
+/// The step for a file that systemd-resolved would write.
+pub fn start_resolved(own: &Reading, path: &str) -> Option<String> {
+    let is_its_file: bool = own.ask("real", path)?.starts_with("/run/systemd/resolve/");
+    let is_stopped: bool = own
+        .unit(RESOLVED)
+        .is_some_and(|unit| unit.exists() && !unit.is_active());
+    let line: String = format!("systemctl enable --now {RESOLVED}");
+    (is_its_file && is_stopped)
+        .then(|| format!("{RESOLVED} writes it, and does not run; {}", on_node(&own.node, &line)))
+}
+
+/// The step that gives a file the name servers of another node, if it has none of them. A copy keeps the old content.
+pub fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
+    let own: Vec<IpAddr> = case.own.name_servers(path);
+    case.own.file(path).filter(|_| upkeep::ui::quoted(path) == path)?;
+    case.others.iter().find_map(|peer| {
+        let usual: Vec<IpAddr> = peer.name_servers(path);
+        if usual.is_empty() || usual.iter().any(|server| server.is_loopback() || own.contains(server)) {
+            return None;
+        }
+        let servers: String = Vec::from_iter(usual.iter().map(IpAddr::to_string)).join(" ");
+        let line: String = format!(
+            "f={path}; mkdir -p ${{f%/*}}; cp $f /root/resolv.conf.$(date +%s); printf \"nameserver %s\\n\" {servers} >$f"
+        );
+        Some(format!("to use the name servers of node {}, {}", peer.node, on_node(&case.own.node, &line)))
+    })
+}

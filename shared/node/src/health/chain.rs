@@ -1,0 +1,383 @@
+//! The first link of a node that does not work. What fails after it is its effect.
+
+use serde_json::Value;
+
+use super::{
+    Depth, Link, Reading, View,
+    causes::{cgroups, disk::failed_disk, kernel::full_conntrack, resolver::lost_resolver},
+    logs,
+    objects::{condition, has_stale_lease, lease_path, node_object, pending_since},
+    parts::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, Part},
+    system::Failure,
+};
+
+/// In seconds. A unit that exits at once is active for a moment at each try.
+pub(super) const BRIEFLY: i64 = 4;
+/// In seconds: a bundle that has run for longer has started all its parts.
+pub(super) const LONGEST_TRY: i64 = 60;
+/// In the order of their examination. A defect of the host mostly shows in a program, whose cause then names it.
+pub(super) const LINKS: [Link; 9] = [
+    Link::Runtime,
+    Link::Kubelet,
+    Link::Etcd,
+    Link::ApiServer,
+    Link::Access,
+    Link::Controllers,
+    Link::Node,
+    Link::Host,
+    Link::PodNetwork,
+];
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum State {
+    /// A person has stopped its unit, or the boot has not started it.
+    Stopped,
+    /// It should run, and has no process.
+    Down,
+    Starting,
+    /// A signal has stopped this process.
+    Frozen(u32),
+    /// It runs, and fails a request.
+    Silent,
+    /// The server in its kubeconfig does not answer.
+    CutOff,
+    /// Its kubeconfig is invalid, or the server rejects it.
+    Rejected,
+    /// The kubelet renews no Lease.
+    NotReporting,
+    DiskPressure,
+    MemoryPressure,
+    /// The kubelet gives its pods the bridge of Docker.
+    IgnoresCni,
+    /// The kubelet and its runtime manage the cgroups of pods in different ways.
+    OtherCgroups,
+    /// Another condition of the Node, a slow API server, or a pod that does not start.
+    Unfit,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Symptom {
+    pub link: Link,
+    pub part: Part,
+    pub state: State,
+    /// `the kubelet does not start`.
+    pub text: String,
+    /// The error of the request that has shown it.
+    pub said: Option<String>,
+    /// The URL that gave no answer at all.
+    pub unreached: Option<String>,
+}
+
+impl Symptom {
+    /// `predicate` follows the name of the part.
+    pub fn new(link: Link, part: Part, state: State, predicate: &str) -> Self {
+        Self {
+            link,
+            part,
+            state,
+            text: format!("{part} {predicate}"),
+            said: None,
+            unreached: None,
+        }
+    }
+
+    pub fn saying(self, text: &str) -> Self {
+        Self {
+            said: Some(text.to_owned()).filter(|text| !text.is_empty()),
+            ..self
+        }
+    }
+
+    fn at(self, url: &str, failure: &Failure) -> Self {
+        Self {
+            unreached: matches!(failure, Failure::NoAnswer(_)).then(|| url.to_owned()),
+            ..self.saying(&format!("{url}: {}", failure.text()))
+        }
+    }
+}
+
+pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
+    if view.depth == Depth::Units {
+        let mut units = own.runtimes().into_iter().chain([own.kubelet()]);
+        return units.find_map(|part| unit(own, part));
+    }
+    let symptom: Symptom = LINKS.into_iter().find_map(|link| of_link(own, view, link))?;
+    // The part that ends a bundle can start after its kubelet.
+    let is_late_exit: bool = (Link::ApiServer..=Link::Controllers).contains(&symptom.link)
+        && own.is_bundled_server()
+        && is_in_loop(own, own.kubelet());
+    Some(match is_late_exit {
+        true => Symptom::new(Link::Kubelet, own.kubelet(), State::Down, "does not start"),
+        false => symptom,
+    })
+}
+
+/// It assumes that the earlier links work. A condition of the Node can show that another link is broken.
+pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom> {
+    let pod = |part: Part| match own.holder(part) == part {
+        true => own.static_pods().contains(&part).then(|| static_pod(own, link, part))?,
+        false => inner(own, link, part),
+    };
+    match link {
+        Link::Runtime => {
+            let runtimes: Vec<Part> = own.runtimes();
+            let of_unit: Option<Symptom> = runtimes.iter().find_map(|part| unit(own, *part));
+            of_unit.or_else(|| runtime(own, &runtimes))
+        }
+        Link::Kubelet => kubelet(own),
+        Link::Etcd => pod(ETCD).or_else(|| unit(own, own.etcd_unit()?)),
+        Link::ApiServer => pod(API_SERVER),
+        Link::Access => access(own, view, link, own.kubelet()),
+        Link::Controllers => CONTROLLERS
+            .into_iter()
+            .filter(|part| own.static_pods().contains(part))
+            .find_map(|part| pod(part).or_else(|| access(own, view, link, part))),
+        Link::Node => node(own, view),
+        Link::Host => {
+            let is_unfit: bool = failed_disk(own).is_some() || lost_resolver(own).is_some();
+            let unfit = |predicate: &str| Symptom::new(link, own.kubelet(), State::Unfit, predicate);
+            let drops = || full_conntrack(own).map(|_| unfit("and its pods lose new connections"));
+            is_unfit.then(|| unfit("cannot start pods")).or_else(drops)
+        }
+        Link::PodNetwork => ignored_cni(own)
+            .or_else(|| other_cgroups(own))
+            .or_else(|| new_pod(own.runtime()?, &pod_failure(own, view)?))
+            .or_else(|| from_outside(own, view.unreached.as_ref()?)),
+    }
+}
+
+pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
+    let unit = own.unit(part.name())?;
+    let link: Link = match part {
+        _ if part == own.kubelet() => Link::Kubelet,
+        ETCD_UNIT => Link::Etcd,
+        _ => Link::Runtime,
+    };
+    let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.is_recent(at, BRIEFLY));
+    let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
+        ("inactive", _) => (State::Stopped, "is stopped"),
+        // etcd waits for the watches of its clients at a stop, until systemd kills it.
+        ("failed", _) if part == ETCD_UNIT && unit.get("Result") == "timeout" => (State::Stopped, "is stopped"),
+        ("failed", _) | (_, "auto-restart") => (State::Down, "does not start"),
+        ("active" | "reloading", _) if !is_new_try => return frozen(own, link, part),
+        _ => (State::Starting, "has not finished its start"),
+    };
+    Some(Symptom::new(link, part, state, predicate))
+}
+
+fn kubelet(own: &Reading) -> Option<Symptom> {
+    let part: Part = own.kubelet();
+    let found: Option<Symptom> = unit(own, part).or_else(|| health(own, Link::Kubelet, part));
+    if !own.is_bundle(part) {
+        return found;
+    }
+    let Some(symptom) = found else {
+        return runtime(own, &[part]);
+    };
+    let awaited = || (symptom.state == State::Starting).then(|| awaited(own, part))?;
+    let exits = || {
+        let is_between_exits: bool = matches!(symptom.state, State::Starting | State::Silent) && is_in_loop(own, part);
+        is_between_exits.then(|| Symptom::new(Link::Kubelet, part, State::Down, "does not start"))
+    };
+    Some(exits().or_else(awaited).unwrap_or(symptom))
+}
+
+/// A bundle starts one part after another, so it can run for many seconds before a wrong setting ends it.
+pub(super) fn is_in_loop(own: &Reading, part: Part) -> bool {
+    let restarts: Option<u32> = own
+        .unit(part.name())
+        .and_then(|unit| unit.get("NRestarts").parse().ok());
+    restarts >= Some(2) && own.process(part).is_none_or(|process| process.age < LONGEST_TRY)
+}
+
+/// A bundle waits without a limit for the quorum of its etcd, or for the server that it joins.
+fn awaited(own: &Reading, part: Part) -> Option<Symptom> {
+    match own.has_embedded_etcd() {
+        true => inner(own, Link::Etcd, ETCD),
+        false => unreached_upstream(own, part),
+    }
+}
+
+/// A part inside of the process of a bundle.
+fn inner(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let symptom: Symptom = health(own, link, part)?;
+    let holder: Part = own.holder(part);
+    Some(Symptom {
+        part: holder,
+        text: format!("{holder} runs, but its {part} is not healthy"),
+        ..symptom
+    })
+}
+
+fn unreached_upstream(own: &Reading, part: Part) -> Option<Symptom> {
+    let server = own
+        .upstream(part)
+        .filter(|server| Some(server) != own.server(part).as_ref())?;
+    let url: String = format!("{}/livez", server.value.trim_end_matches('/'));
+    let failure: Failure = own
+        .request(&url)?
+        .err()
+        .filter(|failure| matches!(failure, Failure::NoAnswer(_)))?;
+    Some(Symptom::new(Link::Access, part, State::CutOff, "does not reach its server").at(&url, &failure))
+}
+
+fn frozen(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let process = own.process(part).filter(|process| process.is_frozen)?;
+    Some(Symptom::new(link, part, State::Frozen(process.id), "does not answer"))
+}
+
+/// A request would start a stopped Docker, so all units have to run.
+fn runtime(own: &Reading, units: &[Part]) -> Option<Symptom> {
+    units.iter().try_for_each(|part| own.process(*part).map(drop))?;
+    let part: Part = *units.last()?;
+    let answer = match part.name() {
+        "docker" => own.outcome("docker", "")?,
+        _ => own.outcome("runtime", own.socket().filter(|socket| !socket.is_empty())?)?,
+    };
+    let said: &str = answer.text.lines().next().unwrap_or_default();
+    let predicate: &str = match own.is_bundle(part) {
+        true => "runs, but its containerd does not answer",
+        false => "does not answer the kubelet",
+    };
+    (answer.code != 0).then(|| Symptom::new(Link::Runtime, part, State::Silent, predicate).saying(said))
+}
+
+fn health(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    own.process(part)?;
+    own.probes(part).iter().find_map(|url| {
+        let failure: Failure = own.request(url)?.err()?;
+        Some(Symptom::new(link, part, State::Silent, "runs, but is not healthy").at(url, &failure))
+    })
+}
+
+fn static_pod(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    own.ask("processes", "")?;
+    match own.process(part) {
+        None => Some(Symptom::new(link, part, State::Down, "does not run")),
+        Some(_) => frozen(own, link, part).or_else(|| health(own, link, part)),
+    }
+}
+
+fn access(own: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom> {
+    let symptom = |state: State, predicate: &str| Symptom::new(link, part, state, predicate);
+    let kubeconfig: String = own.kubeconfig(part)?;
+    if own.file(&kubeconfig)?.is_empty() {
+        return Some(symptom(State::Rejected, "cannot log in to the API server"));
+    }
+    // The requests of this diagnosis use no proxy, so they say nothing about one.
+    if super::causes::network::proxy_of(own, part).is_some() {
+        return None;
+    }
+    if let Some(url) = own.server(part).map(|server| format!("{}/livez", server.value)) {
+        own.ask("url", &url)?;
+        // A relay also knows the other servers, so the chosen one matters only if the relay fails.
+        if let Some(Err(_)) = own.request(&url)
+            && let Some(symptom) = unreached_upstream(own, part)
+        {
+            return Some(symptom);
+        }
+        if let Some(Err(failure @ Failure::NoAnswer(_))) = own.request(&url) {
+            return Some(symptom(State::CutOff, "does not reach the API server").at(&url, &failure));
+        }
+    }
+    // Each start of kubectl is expensive, and a Lease that is read anyway also shows the login.
+    let needs_lease: bool = part == own.kubelet() || view.depth == Depth::Proofs;
+    if needs_lease
+        && own
+            .outcome("api", &format!("{} {kubeconfig}", lease_path(own, part)?))?
+            .code
+            == 0
+    {
+        return None;
+    }
+    let login = own
+        .outcome("api", &format!("/api {kubeconfig}"))
+        .filter(|login| login.code != 0)?;
+    let failed: Symptom = match login.is_timeout() {
+        true => symptom(State::Unfit, "gets no answer from the API server in time"),
+        false => symptom(State::Rejected, "cannot log in to the API server"),
+    };
+    Some(failed.saying(&login.text.replace('\n', " ")))
+}
+
+fn node(own: &Reading, view: &View) -> Option<Symptom> {
+    let silent = || {
+        Symptom::new(
+            Link::Node,
+            own.kubelet(),
+            State::NotReporting,
+            "runs, but does not report",
+        )
+    };
+    if has_stale_lease(own) == Some(true) {
+        return Some(silent());
+    }
+    let node: Value = node_object(own, view)?;
+    let Some(ready) = condition(&node, "Ready").filter(|ready| ready["status"] != "Unknown") else {
+        return Some(silent());
+    };
+    let message: &str = ready["message"].as_str().unwrap_or_default();
+    let unfit = |link: Link, what: &str| Symptom::new(link, own.kubelet(), State::Unfit, &format!("reports {what}"));
+    let is_true = |kind: &&str| condition(&node, kind).is_some_and(|condition| condition["status"] == "True");
+    match ["DiskPressure", "MemoryPressure", "PIDPressure"]
+        .into_iter()
+        .find(is_true)
+    {
+        Some(pressure @ "DiskPressure") => Some(Symptom {
+            state: State::DiskPressure,
+            ..unfit(Link::Host, pressure)
+        }),
+        Some(pressure @ "MemoryPressure") => Some(Symptom {
+            state: State::MemoryPressure,
+            ..unfit(Link::Host, pressure)
+        }),
+        Some(pressure) => Some(unfit(Link::Host, pressure)),
+        None if is_true(&"Ready") => None,
+        None if message.contains("NetworkReady=false") => {
+            Some(unfit(Link::PodNetwork, "that it has no pod network").saying(message))
+        }
+        None => Some(unfit(Link::Node, "NotReady").saying(message)),
+    }
+}
+
+/// Such a node is Ready and starts pods, which no other node reaches.
+fn ignored_cni(own: &Reading) -> Option<Symptom> {
+    own.socket().filter(|socket| *socket == upkeep::machine::DOCKERSHIM)?;
+    own.folder("/etc/cni/net.d").next()?;
+    let arguments: &str = own.ask("arguments", &own.process(KUBELET)?.id.to_string())?;
+    let predicate: &str = "runs without --network-plugin=cni, and so puts new pods on the bridge of Docker";
+    (arguments.contains("--kubeconfig") && !arguments.contains("--network-plugin"))
+        .then(|| Symptom::new(Link::PodNetwork, KUBELET, State::IgnoresCni, predicate))
+}
+
+/// Such a node is Ready and starts pods, which end after some minutes.
+fn other_cgroups(own: &Reading) -> Option<Symptom> {
+    let predicate: &str = "cannot keep pods running";
+    cgroups::drivers_differ(own)
+        .then(|| Symptom::new(Link::Runtime, cgroups::CONTAINERD, State::OtherCgroups, predicate))
+}
+
+/// A test pod is the better evidence, because the pod of a tenant can fail for its own reasons.
+fn pod_failure(own: &Reading, view: &View) -> Option<String> {
+    match &view.pod_failure {
+        None if !view.tests_pod => logs::failed_sandbox(own, pending_since(own)?),
+        failure => failure.clone(),
+    }
+}
+
+fn new_pod(runtime: Part, failure: &str) -> Option<Symptom> {
+    Some(Symptom::new(Link::PodNetwork, runtime, State::Unfit, "starts no new pod").saying(failure))
+}
+
+/// A firewall usually lets the node reach itself.
+fn from_outside(own: &Reading, server: &str) -> Option<Symptom> {
+    super::system::authority(server).filter(|(host, _)| host != "localhost" && own.is_own(host))?;
+    own.process(API_SERVER)?;
+    let symptom = Symptom::new(
+        Link::Access,
+        API_SERVER,
+        State::CutOff,
+        "works, but this machine does not reach it",
+    );
+    Some(symptom.at(server, &Failure::NoAnswer("no answer".to_owned())))
+}

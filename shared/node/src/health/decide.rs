@@ -1,0 +1,347 @@
+//! From readings to a diagnosis. Pure.
+
+use serde_json::Value;
+use upkeep::installer::KUBEADM;
+
+use super::{
+    Fault, Link, Outlook, Reading, Repair, Swap,
+    case::Case,
+    causes::{self, Cause},
+    chain::{self, State, Symptom},
+    leads::{self, Difference},
+    logs, notes,
+    objects::{condition, node_object},
+    parts::{API_SERVER, ETCD, KUBELET, Part},
+    proofs::{self, Serving},
+    steps::{align, log_hint, plugin},
+};
+
+/// In seconds: for so long after a start or a change, a failure can end by itself.
+const SETTLING: i64 = 45;
+/// In seconds: systemd and a new kubelet try again within this time.
+const NEXT_TRY: i64 = 15;
+
+/// How much of the chain is examined.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Depth {
+    /// Whether the runtime and the kubelet run. It is much quicker.
+    Units,
+    /// All links.
+    #[default]
+    Whole,
+    /// The same, and on a control plane node the requests that prove its work. Without a quorum of etcd, they only hang.
+    Proofs,
+}
+
+/// What the caller knows about a node.
+#[derive(Debug, Clone, Default)]
+pub struct View {
+    /// How much is examined.
+    pub depth: Depth,
+    /// Its Node. Without it, the node asks the API server itself.
+    pub node: Option<Value>,
+    /// Whether the caller starts a pod there if no link is broken.
+    pub tests_pod: bool,
+    /// Why a new pod has not started there.
+    pub pod_failure: Option<String>,
+    /// The server in the kubeconfig of the user, if it does not answer.
+    pub unreached: Option<String>,
+    /// Which images a repair may remove from a full disk.
+    pub pruning: crate::images::Pruning,
+    /// For [`Depth::Proofs`]: the URL that the clients of the cluster use, often that of a load balancer.
+    pub endpoint: Option<String>,
+    /// For the same: the addresses of the control plane nodes that the caller cannot examine.
+    pub other_servers: Vec<String>,
+    /// For the same: whether `admin.conf` has to show its rights, because it is new.
+    pub tests_admin: bool,
+}
+
+/// The state of a node.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Diagnosis {
+    /// Its first broken link.
+    pub fault: Option<Fault>,
+    /// The units of the runtime and the kubelet that do not run, in the order of their start.
+    pub stopped: Vec<String>,
+    /// Those that the next boot does not start.
+    pub disabled: Vec<String>,
+    /// What swap means for the next start of the kubelet.
+    pub swap: Swap,
+    /// Whether it has the manifest of etcd, or a service of etcd that its API server uses.
+    pub has_etcd: bool,
+    /// Whether a process of etcd runs.
+    pub runs_etcd: bool,
+    /// Why the absence of a fault proves nothing.
+    pub unread: Option<&'static str>,
+    /// What is no fault: parts that are unread, and a kubelet without its serving certificate. They are not escaped.
+    pub notes: Vec<String>,
+    /// By how much time limits have to grow for this node, because it answers slowly. At most 1 for an idle one.
+    pub pace: u32,
+    /// The state of its API server. Only [`Depth::Proofs`] reads it.
+    pub serving: Serving,
+}
+
+impl Diagnosis {
+    /// `others` are for comparisons.
+    pub fn of(own: &Reading, others: &[Reading], view: &View) -> Self {
+        let is_kubeadm: bool = own.has(KUBEADM.certificates);
+        if !own
+            .unit(own.kubelet().name())
+            .is_some_and(|unit| unit.exists() || is_kubeadm)
+        {
+            let why: &str = match own.has_missed("unit") {
+                true => "systemctl is missing there, or has failed",
+                false => "systemd has no unit kubelet, k3s or k3s-agent there, and other installers are not examined",
+            };
+            return Self {
+                unread: Some(why),
+                ..Self::default()
+            };
+        }
+        if own.is_on("disable-agent") && chain::unit(own, own.kubelet()).is_none() {
+            return Self {
+                unread: Some("it is a server without a kubelet"),
+                ..Self::default()
+            };
+        }
+        let units: Vec<Part> = [own.runtimes(), vec![own.kubelet()]].concat();
+        let names = |applies: &dyn Fn(Part) -> bool| -> Vec<String> {
+            units
+                .iter()
+                .filter(|part| applies(**part))
+                .map(|part| part.name().to_owned())
+                .collect()
+        };
+        let fault: Option<Fault> = chain::first(own, view)
+            .map(|symptom| explain(&Case::new(own, others, &symptom).with_pruning(&view.pruning), view))
+            .filter(is_on_node);
+        let (fault, api_server): (Option<Fault>, Serving) = match proofs::applies(own, view) {
+            true => (proofs::first(own, view, fault), proofs::serving(own)),
+            false => (fault, Serving::Unread),
+        };
+        let is_whole: bool = view.depth != Depth::Units;
+        let fault: Option<Fault> = fault.or_else(|| is_whole.then(|| super::relapse::unproven(own))?);
+        let etcd: Option<Part> = own.etcd_unit();
+        let disabled_etcd = etcd
+            .filter(|part| is_disabled(own, *part))
+            .map(|part| part.name().to_owned());
+        let mut remarks: Vec<String> = Vec::new();
+        if is_whole {
+            remarks.extend(notes::serving_certificate(own));
+            remarks.extend(notes::clock(own).filter(|_| fault.as_ref().is_none_or(|fault| fault.id != "clock")));
+            remarks.extend(notes::second_manifests(own).filter(|_| fault.is_none()));
+        }
+        Self {
+            unread: if fault.is_none() && is_whole {
+                unread(own, view)
+            } else {
+                None
+            },
+            fault,
+            stopped: names(&|part| {
+                chain::unit(own, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
+            }),
+            disabled: names(&|part| is_disabled(own, part))
+                .into_iter()
+                .chain(disabled_etcd)
+                .collect(),
+            swap: own.swap(),
+            pace: own.pace,
+            serving: api_server,
+            has_etcd: own.has(&ETCD.manifest()) || etcd.is_some() || own.has_embedded_etcd(),
+            runs_etcd: own.process(ETCD).is_some(),
+            notes: remarks.into_iter().chain(notes::unread_parts(own)).collect(),
+        }
+    }
+}
+
+/// If only the user does not reach an API server, the cause can be anywhere on the way.
+fn is_on_node(fault: &Fault) -> bool {
+    fault.link != Link::Access || fault.component != API_SERVER.name() || fault.needs_user()
+}
+
+fn unread(own: &Reading, view: &View) -> Option<&'static str> {
+    let lacks = |tool: &str| own.ask("program", tool) == Some("");
+    // A new pod proves all links of a worker.
+    let has_other_proof: bool = view.tests_pod && !own.is_control_plane();
+    if !has_other_proof && lacks("curl") {
+        return Some("it lacks curl, which tests its probes");
+    }
+    if !has_other_proof && own.has_missed("api") {
+        return Some("it lacks kubectl, and curl cannot test its login");
+    }
+    node_object(own, view)
+        .is_none()
+        .then_some("its Node is deleted, or cannot be read")
+}
+
+/// A socket or another service can start a runtime.
+fn is_disabled(own: &Reading, part: Part) -> bool {
+    let Some(unit) = own.unit(part.name()) else {
+        return false;
+    };
+    let starts_otherwise = || {
+        ["WantedBy", "RequiredBy", "BoundBy"]
+            .iter()
+            .any(|key| unit.get(key).contains(".service"))
+            || own
+                .unit(&format!("{}.socket", part.name()))
+                .is_some_and(|socket| socket.get("UnitFileState") == "enabled")
+    };
+    unit.get("UnitFileState") == "disabled" && (part == own.kubelet() || !starts_otherwise())
+}
+
+fn explain(case: &Case<'_>, view: &View) -> Fault {
+    let Symptom { link, text, .. } = case.symptom;
+    let Some(cause) = causes::first(case) else {
+        return unexplained(case, view);
+    };
+    // A message can be the effect of a misspelt key, which the program ignores.
+    let lacks_setting: bool = cause.file.is_none() && cause.repair.is_none() && cause.link.is_none() && case.is_down();
+    let differences: &[Difference] = if lacks_setting { case.differences() } else { &[] };
+    let Cause {
+        id,
+        file,
+        evidence,
+        hint,
+        repair,
+        ends_with_join,
+        ..
+    } = cause;
+    Fault {
+        id,
+        summary: match (&case.symptom.state, cause.text.as_str()) {
+            (_, "") => text.clone(),
+            (State::Stopped | State::Starting, why) => format!("{} does not start, because {why}", case.part),
+            (_, why) => format!("{text}, because {why}"),
+        },
+        file,
+        evidence,
+        leads: differences
+            .iter()
+            .filter(|one| one.is_slip())
+            .take(1)
+            .map(Difference::text)
+            .collect(),
+        hint,
+        outlook: Outlook::Lasts,
+        repair,
+        ends_with_join,
+        ..Fault::unexplained(case.own, cause.link.unwrap_or(*link), case.part, text)
+    }
+}
+
+fn unexplained(case: &Case<'_>, view: &View) -> Fault {
+    let Symptom { link, text, .. } = case.symptom;
+    let outlook: Outlook = outlook(case);
+    let changed: Case<'_> = case.about(leads::changed_last(case));
+    let suspect: &Case<'_> = if changed.differences().is_empty() {
+        case
+    } else {
+        &changed
+    };
+    let differences = suspect.differences().iter().take(2).map(|difference| difference.text());
+    Fault {
+        evidence: case
+            .errors()
+            .iter()
+            .take(2)
+            .map(|line| causes::shortened(line))
+            .collect(),
+        leads: differences
+            .chain(leads::other_version(case))
+            .chain(leads::latest_change(&changed))
+            .collect(),
+        hint: next_step(suspect),
+        outlook,
+        repair: restart(case, view, outlook),
+        ends_with_join: *link > Link::Kubelet,
+        ..Fault::unexplained(case.own, *link, case.part, text)
+    }
+}
+
+fn next_step(case: &Case<'_>) -> String {
+    let guess = case.differences().first();
+    match (case.symptom.link, guess) {
+        (_, Some(guess)) if guess.is_slip() || case.symptom.state == State::IgnoresCni => {
+            format!("if the first guess is right, {}", align(case, guess))
+        }
+        (Link::PodNetwork, _) => format!("for the pod network: {}", plugin("kubectl cni-purge doctor", &[])),
+        (Link::Etcd, _) => format!("for etcd: {}", plugin("kubectl etcd-status", &[])),
+        (_, Some(guess)) => format!("if the first guess is right, {}", align(case, guess)),
+        _ if case.symptom.state == State::CutOff => {
+            format!(
+                "check what serves that address, and firewalls on the way; for the control plane: {}",
+                plugin("kubectl etcd-status", &[])
+            )
+        }
+        _ => log_hint(case.own, case.part),
+    }
+}
+
+pub(super) fn has_new_process(own: &Reading) -> bool {
+    let mut parts = own
+        .runtimes()
+        .into_iter()
+        .chain([own.kubelet()])
+        .chain(own.static_pods());
+    parts.any(|part| is_new_process(own, part))
+}
+
+fn is_new_process(own: &Reading, part: Part) -> bool {
+    own.process(part).is_some_and(|process| process.age < SETTLING)
+}
+
+/// A part exits while one that it needs is still starting, as the kubelet does at a boot.
+fn can_have_started_too_early(own: &Reading, part: Part) -> bool {
+    if part.is_pod() {
+        return has_new_process(own);
+    }
+    let mut earlier = own.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    earlier.any(|runtime| is_new_process(own, runtime))
+}
+
+fn outlook(case: &Case<'_>) -> Outlook {
+    let own: &Reading = case.own;
+    let is_new = |time: i64| own.is_recent(time, SETTLING);
+    let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
+    if has_exited && !can_have_started_too_early(own, case.part) {
+        Outlook::Crashes
+    } else if has_new_process(own) || is_new(logs::last_change(own, case.part)) {
+        Outlook::Settles
+    } else {
+        Outlook::Open
+    }
+}
+
+/// A restart helps against a pause before the next try, and against a program that hangs. No log decides it.
+fn restart(case: &Case<'_>, view: &View, outlook: Outlook) -> Option<Repair> {
+    let own: &Reading = case.own;
+    let is_ready = || {
+        node_object(own, view)
+            .is_some_and(|node| condition(&node, "Ready").is_some_and(|ready| ready["status"] == "True"))
+    };
+    let unit: Part = match (case.part, &case.symptom.state) {
+        (Part::Unit(name), State::Down) => {
+            return (own.unit(name)?.get("ActiveState") == "failed").then(|| Repair::Start(name.to_owned()));
+        }
+        _ if outlook == Outlook::Settles => return None,
+        (Part::Pod(_), State::Down)
+            if logs::last_output(own, case.part).is_none_or(|end| own.now() - end > NEXT_TRY) =>
+        {
+            KUBELET
+        }
+        // One slow answer is no reason while the kubelet is content.
+        // Each member is unhealthy while etcd has no quorum.
+        _ if case.symptom.link == Link::Etcd && own.is_bundle(case.part) => return None,
+        (Part::Unit(_), State::Silent) if !is_ready() => case.part,
+        (Part::Unit(_), State::NotReporting) => own.kubelet(),
+        _ => return None,
+    };
+    let stopped = Symptom::new(case.symptom.link, unit, State::Stopped, "");
+    let would_start: bool = matches!(
+        causes::first(&Case::new(own, &[], &stopped))?.repair,
+        Some(Repair::Start(_))
+    );
+    would_start.then(|| Repair::Restart(unit.name().to_owned()))
+}

@@ -1,0 +1,44 @@
+//! Why a node does not work: one diagnosis for workers and control plane nodes.
+//!
+//! `chain` finds the first broken link, `causes` explains it, and `leads` compares it with a working node. All three are
+//! pure functions of a [`Reading`], which notes each question that it cannot answer. [`examine`] asks the node those, and
+//! decides again until none is left. So a log is read only after a symptom, and a recorded reading is a test.
+
+mod bundled;
+mod case;
+mod causes;
+mod chain;
+mod decide;
+mod fault;
+mod gather;
+mod leads;
+mod logs;
+pub mod methods;
+mod notes;
+mod objects;
+mod parsed;
+mod parts;
+mod proofs;
+mod reading;
+mod relapse;
+mod repair;
+mod running;
+mod settings;
+mod steps;
+mod stored;
+mod system;
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests;
+mod watch;
+
+pub use self::{
+    decide::{Depth, Diagnosis, View},
+    fault::{Fault, Kind, Link, Outlook},
+    gather::{allows_swap, examine},
+    proofs::Serving,
+    reading::Reading,
+    repair::{Bootstrap, Repair},
+    system::Swap,
+    watch::Watch,
+};

@@ -1,0 +1,72 @@
+//! What is no fault, but belongs on the screen: the parts of a node that are unread, a wrong clock, and a missing serving certificate.
+
+use upkeep::ui::{command, list};
+
+use super::{
+    Reading,
+    causes::{
+        host,
+        rivals::{removal, rivals},
+    },
+    steps::on_node,
+};
+
+/// Functions of `read.sh`, and what they read with which tool.
+const PARTS: [(&str, &str); 12] = [
+    ("unit", "units (systemctl)"),
+    ("addresses", "addresses (ip)"),
+    ("listeners", "open ports (ss)"),
+    ("runtime", "the runtime (crictl, or curl with HTTP/2)"),
+    ("containerd", "the settings of containerd"),
+    ("url", "probes (curl)"),
+    ("journal", "logs (journalctl)"),
+    ("dmesg", "the log of the kernel (dmesg)"),
+    ("iptables", "the firewall (iptables-save)"),
+    ("disk", "disks (stat)"),
+    ("path", "some paths (stat)"),
+    ("file", "some files"),
+];
+const SERVING: &str = "/var/lib/kubelet/pki/kubelet-server-current.pem";
+
+/// After the diagnosis, because only what that has needed counts.
+pub(super) fn unread_parts(own: &Reading) -> Option<String> {
+    let missed = PARTS.iter().filter(|(function, _)| own.has_missed(function));
+    let parts: Vec<&str> = missed.map(|(_, part)| *part).collect();
+    (!parts.is_empty()).then(|| {
+        format!(
+            "not read, because a tool is missing or has failed: {}",
+            list(parts, PARTS.len())
+        )
+    })
+}
+
+/// It becomes a fault when the cluster issues a certificate that is not yet valid there.
+pub(super) fn clock(own: &Reading) -> Option<String> {
+    let text: String = host::difference_of_clock(own)?;
+    Some(format!(
+        "{text}; if yours is right, {}",
+        on_node(&own.node, host::SET_CLOCK)
+    ))
+}
+
+/// The kubelet can choose the other file at its next start.
+pub(super) fn second_manifests(own: &Reading) -> impl Iterator<Item = String> {
+    let all = own.static_pods().into_iter().flat_map(|part| rivals(own, part));
+    all.map(|(file, _)| {
+        let step: String = on_node(&own.node, &removal(&file));
+        format!("the kubelet also reads {file}, and can run it instead of the usual manifest; {step}")
+    })
+}
+
+/// With `serverTLSBootstrap`, the kubelet runs pods before a user or a controller approves its certificate.
+pub(super) fn serving_certificate(own: &Reading) -> Option<String> {
+    let is_requested: bool = own
+        .kubelet_setting("--rotate-server-certificates", "serverTLSBootstrap")
+        .is_some_and(|setting| setting.value != "false");
+    (is_requested && !own.entry(SERVING)?.exists()).then(|| {
+        format!(
+            "the kubelet has no serving certificate yet, so 'kubectl logs' and 'exec' fail there; '{}' shows its request, which needs an approval",
+            command("kubectl get csr", [])
+        )
+    })
+}

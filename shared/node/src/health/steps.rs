@@ -1,0 +1,206 @@
+//! Commands that the user pastes. Each edit first keeps a copy in `/root`, where the kubelet reads no manifest.
+
+use upkeep::{
+    ssh::sudo_command,
+    ui::{list, quoted},
+};
+
+use super::{
+    Reading,
+    case::Case,
+    leads::Difference,
+    parts::Part,
+    settings::{HIDDEN, Setting, is_slip},
+};
+
+/// How many nodes a hint names.
+const MOST_NAMES: usize = 20;
+
+/// A hint with a command for root on a node.
+pub fn on_node(node: &str, line: &str) -> String {
+    format!("on node {node}, as root: '{line}'")
+}
+
+/// A hint that [`on_node`] has made for `node`, for all of these nodes.
+pub fn on_nodes(hint: &str, node: &str, nodes: &[String]) -> String {
+    let place: String = match nodes {
+        [only] => format!("on node {only}"),
+        _ => format!("on each of the nodes {}", list(nodes, MOST_NAMES)),
+    };
+    hint.replace(&format!("on node {node},"), &format!("{place},"))
+}
+
+/// How the user reads the log of a part.
+pub(super) fn log_hint(own: &Reading, part: Part) -> String {
+    let line: String = match part {
+        Part::Unit(name) => format!("journalctl -u {name} -n 50"),
+        Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
+    };
+    format!("for its log, {}", on_node(&own.node, &line))
+}
+
+/// [`sudo_command`] in quotes.
+pub(super) fn plugin(program: &str, words: &[&str]) -> String {
+    format!("'{}'", sudo_command(program, words, &[]))
+}
+
+/// Whether it needs no escape between double quotes or in a replacement of sed.
+pub fn is_plain(text: &str) -> bool {
+    !text.contains(HIDDEN)
+        && text
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || " -_.,/:=@+*".contains(c))
+}
+
+/// The command, and what makes the part use its result. A new kubelet starts a static pod without a pause.
+pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
+    let unit: &str = match case.own.holder(case.part) {
+        Part::Unit(name) => name,
+        Part::Pod(_)
+            if line.contains(&format!("{};", case.part.manifest())) || line.ends_with(&case.part.manifest()) =>
+        {
+            return on_node(&case.own.node, line);
+        }
+        Part::Pod(_) => {
+            let line: String = format!(
+                "{line} && {{ pkill -x {} || :; systemctl restart kubelet; }}",
+                case.part.program()
+            );
+            return on_node(&case.own.node, &line);
+        }
+    };
+    let has_limit: bool = unit != case.own.kubelet().name();
+    let reset: String = if has_limit {
+        format!("systemctl reset-failed {unit}.\\*; ")
+    } else {
+        String::new()
+    };
+    let reload: &str = if line.contains("/systemd/") {
+        "systemctl daemon-reload && "
+    } else {
+        ""
+    };
+    on_node(
+        &case.own.node,
+        &format!("{reset}{line} && {reload}systemctl restart {unit}"),
+    )
+}
+
+pub(super) fn with_copy(case: &Case<'_>, file: &str, program: &str) -> String {
+    let copy: String = quoted(&format!("/root/{}", file.rsplit('/').next().unwrap_or_default()));
+    then_restart(
+        case,
+        &format!("f={}; cp -p $f {copy}.$(date +%s) && {program} $f", quoted(file)),
+    )
+}
+
+pub(super) fn sed(case: &Case<'_>, file: &str, script: &str) -> String {
+    with_copy(case, file, &format!("sed -i \"{script}\""))
+}
+
+pub(super) fn editor(case: &Case<'_>, file: &str, line: usize) -> String {
+    with_copy(case, file, &format!("${{EDITOR:-vi}} +{line}"))
+}
+
+/// Replaces a part of a setting.
+pub(super) fn replace(case: &Case<'_>, setting: &Setting, old: &str, new: &str) -> String {
+    // The same text can be earlier in the line.
+    let (old, new): (&str, String) = match setting.text.rsplit_once(old).filter(|_| is_plain(&setting.text)) {
+        Some((before, after)) => (&setting.text, format!("{before}{new}{after}")),
+        None => (old, new.to_owned()),
+    };
+    if old.is_empty() || !is_plain(old) || !is_plain(&new) {
+        return editor(case, &setting.file, setting.line);
+    }
+    sed(
+        case,
+        &setting.file,
+        &format!("{}s|{}|{new}|", setting.line, old.replace('*', "[*]")),
+    )
+}
+
+/// Whether it is the one item of a list whose key is in the line before. k3s rejects a key without a value.
+fn is_only_item(case: &Case<'_>, setting: &Setting) -> bool {
+    let lines = case.own.file(&setting.file).unwrap_or_default().lines().map(str::trim);
+    let mut from_key = lines.skip(setting.line.saturating_sub(2));
+    let (Some(key), Some(item)) = (from_key.next(), from_key.next()) else {
+        return false;
+    };
+    let next: Option<&str> = from_key.find(|line| !line.is_empty() && !line.starts_with('#'));
+    let is_item = |line: &str| line.starts_with("- ");
+    case.own.is_bundle(case.part)
+        && setting.line > 1
+        && key.ends_with(':')
+        && is_item(item)
+        && !next.is_some_and(is_item)
+}
+
+pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
+    let in_line = case
+        .settings
+        .iter()
+        .filter(|other| other.file == setting.file && other.line == setting.line);
+    let is_whole_line: bool = in_line.count() == 1 && !setting.file.ends_with(".json");
+    match setting.is_flag() {
+        true if !case.part.is_pod() => replace(case, setting, &setting.text, ""),
+        is_flag if is_whole_line && (is_flag || !setting.value.is_empty()) => {
+            let lines: String = match is_only_item(case, setting) {
+                true => format!("{},{}d", setting.line - 1, setting.line),
+                false => format!("{}d", setting.line),
+            };
+            sed(case, &setting.file, &lines)
+        }
+        _ => editor(case, &setting.file, setting.line),
+    }
+}
+
+/// Gives the file what the reference has.
+pub(super) fn align(case: &Case<'_>, difference: &Difference) -> String {
+    match (&difference.own, &difference.usual) {
+        (Some(own), Some(usual)) if own.key != usual.key => replace(case, own, &own.key, &usual.key),
+        (Some(own), Some(usual)) => replace(case, own, &own.value, &usual.value),
+        (Some(own), None) => remove(case, own),
+        (None, usual) => editor(case, &difference.file, usual.as_ref().map_or(1, |usual| usual.line)),
+    }
+}
+
+/// The edit that a reference suggests for a wrong setting.
+pub(super) fn by_reference(case: &Case<'_>, setting: &Setting) -> Option<String> {
+    let difference: &Difference = case
+        .differences()
+        .iter()
+        .find(|one| one.own.as_ref() == Some(setting))?;
+    Some(match &difference.usual {
+        Some(_) => format!("to set it as {} has it, {}", difference.source, align(case, difference)),
+        None => format!(
+            "{} lacks it; to remove it, {}",
+            difference.source,
+            align(case, difference)
+        ),
+    })
+}
+
+/// The same, else an editor at its line.
+pub(super) fn correct(case: &Case<'_>, setting: &Setting) -> String {
+    by_reference(case, setting).unwrap_or_else(|| format!("to edit it, {}", editor(case, &setting.file, setting.line)))
+}
+
+/// An existing path of which this one can be a slip.
+pub(super) fn similar_path(case: &Case<'_>, path: &str) -> Option<String> {
+    let ends = path
+        .match_indices('/')
+        .map(|(at, _)| at)
+        .skip(1)
+        .chain([path.len()])
+        .take(12);
+    let mut candidates: Vec<String> = Vec::new();
+    for end in ends {
+        let (folder, name) = path[..end].rsplit_once('/')?;
+        let similar = case.own.folder(folder).filter(|other| is_slip(name, other)).take(5);
+        candidates.extend(similar.map(|other| format!("{folder}/{other}{}", &path[end..])));
+    }
+    candidates.retain(|candidate| case.own.has(candidate));
+    candidates
+        .into_iter()
+        .min_by_key(|candidate| strsim::osa_distance(candidate, path))
+}
