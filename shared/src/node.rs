@@ -160,7 +160,7 @@ pub fn is_cut_off(unavailable: usize, all: usize) -> bool {
 
 /// How many nodes `--confirm-off` can name. In a small cluster, one machine that is off is already more than a third.
 /// A longer list would be pasted, and not checked.
-pub const MOST_CONFIRMED: usize = 3;
+pub(crate) const MOST_CONFIRMED: usize = 3;
 
 /// The count for [`is_cut_off`]. `silent` are the nodes that have stopped reporting: none counts if `--confirm-off`
 /// names them all.

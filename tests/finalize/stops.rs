@@ -60,7 +60,7 @@ fn ctrl_c_stops_the_removal_of_many_finalizers() {
 fn the_time_limit_stops_the_removal_of_many_finalizers() {
     let scene: Scene = held("stops-late", OBJECTS);
     let link: Link = scene.cluster.link();
-    let command: Command = strip(&scene, &link, &["--timeout=20s"]);
+    let command: Command = strip(&scene, &link, &["--timeout=45s"]);
     let ran = under_way(&scene, &link, command, Duration::from_secs(4))
         .finish()
         .expect(5);

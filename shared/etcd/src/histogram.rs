@@ -68,7 +68,7 @@ impl Histogram {
     }
 
     /// Whether all observations took zero seconds: etcd records failed probes of a peer that way.
-    pub fn is_all_zero(&self) -> bool {
+    pub(crate) fn is_all_zero(&self) -> bool {
         self.count() > 0.0 && self.sum <= 0.0
     }
 }

@@ -40,7 +40,7 @@ const JOB: [&str; 4] = [
 ];
 
 /// Like [`restorable`], for an object that is nested too deeply to parse. The result is JSON, which is valid YAML.
-pub fn restorable_text(text: &str) -> serde_json::Result<String> {
+pub(crate) fn restorable_text(text: &str) -> serde_json::Result<String> {
     let mut whole: BTreeMap<String, &RawValue> = serde_json::from_str(text)?;
     whole.remove("status");
     let mut meta: BTreeMap<String, &RawValue> = match whole.get("metadata") {

@@ -7,7 +7,7 @@ use std::{
 };
 
 /// Creates the folder and its parents.
-pub fn make_folder(path: &Path) -> Result<()> {
+pub(crate) fn make_folder(path: &Path) -> Result<()> {
     if path.is_dir() {
         return Ok(());
     }
@@ -37,7 +37,7 @@ pub fn write_new(path: &Path, text: &str) -> Result<()> {
 }
 
 /// The file appears only when it is complete: a partial backup would look like a whole one.
-pub fn write_whole(path: &Path, content: &[u8]) -> Result<()> {
+pub(crate) fn write_whole(path: &Path, content: &[u8]) -> Result<()> {
     if path.exists() {
         return Err(std::io::ErrorKind::AlreadyExists.into());
     }
@@ -81,7 +81,7 @@ pub fn append(path: &Path, line: &str) -> Result<()> {
 }
 
 /// Adds a line to a file without syncing it.
-pub fn append_soon(path: &Path, line: &str) -> Result<()> {
+pub(crate) fn append_soon(path: &Path, line: &str) -> Result<()> {
     let mut file = private().append(true).create(true).open(path)?;
     file.write_all(format!("{line}\n").as_bytes())
 }

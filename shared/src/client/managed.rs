@@ -22,7 +22,7 @@ pub enum ManagedFields {
 
 /// Maximum depth of `fieldsV1`. The kinds of Kubernetes have at most 18 levels. The parser accepts 128 levels in the
 /// whole response.
-pub const DEEPEST: usize = 64;
+pub(crate) const DEEPEST: usize = 64;
 
 impl ManagedFields {
     /// The key and bracket after which text is removed, as the API server writes them (`encoding/json`, without

@@ -87,12 +87,12 @@ pub fn is_name(word: &str) -> bool {
 }
 
 /// `[Service]`, also with a typo.
-pub fn is_section(line: &str) -> bool {
+pub(crate) fn is_section(line: &str) -> bool {
     let name: &str = line.trim_matches(['[', ']']);
     name.len() < line.len() && name.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
 }
 
-pub fn is_toml_table(line: &str) -> bool {
+pub(crate) fn is_toml_table(line: &str) -> bool {
     TOML_TABLE.as_ref().is_some_and(|table| table.is_match(line))
 }
 

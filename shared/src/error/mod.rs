@@ -46,7 +46,7 @@ impl Error {
     }
 
     /// An error with a complete first line, for sentences of kubectl that do not begin with `error:`.
-    pub fn verbatim(exit: Exit, headline: impl Into<String>) -> Self {
+    pub(crate) fn verbatim(exit: Exit, headline: impl Into<String>) -> Self {
         Self {
             exit,
             headline: headline.into(),

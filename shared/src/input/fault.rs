@@ -4,7 +4,7 @@ use serde_yaml::{Error, MessageFormatter as _, UserMessageFormatter, budget::Bud
 
 use super::{MAX_DEPTH, MAX_VALUES};
 
-pub fn of_yaml(error: &Error) -> String {
+pub(crate) fn of_yaml(error: &Error) -> String {
     let why = match error.without_snippet() {
         Error::AliasError { error, .. } => return of_yaml(error),
         Error::Budget {

@@ -19,13 +19,13 @@ pub use self::parse::{documents, first_document, json, typed};
 use crate::{Error, Exit, Result};
 
 /// The size limit of a file, in MiB.
-pub const MAX_MIB: u64 = 16;
+pub(crate) const MAX_MIB: u64 = 16;
 /// The same for a backup: indentation can make an object of etcd a hundred times larger.
 const MAX_BACKUP_MIB: u64 = 256;
 /// How deep lists and mappings can be nested.
-pub const MAX_DEPTH: usize = 64;
+pub(crate) const MAX_DEPTH: usize = 64;
 /// How many keys and values a YAML file can have, with those that its aliases repeat.
-pub const MAX_VALUES: usize = 500_000;
+pub(crate) const MAX_VALUES: usize = 500_000;
 
 /// A pipe has its content only once. A second read would find an empty kubeconfig, and choose another cluster.
 static PIPES: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());

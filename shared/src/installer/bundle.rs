@@ -128,7 +128,7 @@ impl Bundle {
     }
 
     /// By a path below its data, which can have been moved.
-    pub fn of_path(path: &str) -> Option<&'static Self> {
+    pub(crate) fn of_path(path: &str) -> Option<&'static Self> {
         let has_folder = |bundle: &&Self| path.contains(&format!("/{}/", bundle.program));
         Self::ALL.iter().copied().find(has_folder)
     }

@@ -27,7 +27,7 @@ const PATH: &str = "/usr/bin:/node-bin:/bin:/usr/sbin:/sbin";
 
 /// The image of a pod of `kube-system` that controls its node anyway. Tenants can put any other image on a node, and its
 /// files would decide which libraries root loads.
-pub fn trusted_image(pods: &[Pod]) -> Option<String> {
+pub(crate) fn trusted_image(pods: &[Pod]) -> Option<String> {
     let running = pods
         .iter()
         .filter(|pod| pod.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Running"));
@@ -51,7 +51,7 @@ pub fn trusted_image(pods: &[Pod]) -> Option<String> {
 }
 
 /// The pause image of k3s, which runs no such pod.
-pub fn bundled_image(node: &Node) -> Option<String> {
+pub(crate) fn bundled_image(node: &Node) -> Option<String> {
     let images = node.status.iter().flat_map(|status| status.images.iter().flatten());
     let mut names = images.flat_map(|image| image.names.iter().flatten());
     names.find(|name| name.starts_with(Bundle::PAUSE)).cloned()

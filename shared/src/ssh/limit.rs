@@ -44,7 +44,7 @@ impl Limit {
         self.total.as_secs().saturating_add(LATER)
     }
 
-    pub fn note_output(&self) {
+    pub(crate) fn note_output(&self) {
         self.output.notify_one();
     }
 

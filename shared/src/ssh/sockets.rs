@@ -60,7 +60,7 @@ impl Sockets {
     }
 
     /// The path of [`NO_QUESTIONS`], if it can be used.
-    pub fn no_questions(&self) -> Option<&Path> {
+    pub(crate) fn no_questions(&self) -> Option<&Path> {
         self.no_questions.as_deref()
     }
 

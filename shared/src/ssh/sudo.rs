@@ -28,7 +28,7 @@ enum State {
 }
 
 impl Sudo {
-    pub fn line_for(&self, address: &str) -> Option<SecretString> {
+    pub(crate) fn line_for(&self, address: &str) -> Option<SecretString> {
         self.lines().get(address).cloned()
     }
 

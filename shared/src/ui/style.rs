@@ -10,7 +10,7 @@ pub struct Styles {
 
 impl Styles {
     /// Whether these styles have colours.
-    pub fn is_colored(&self) -> bool {
+    pub(crate) fn is_colored(&self) -> bool {
         self.colored
     }
 

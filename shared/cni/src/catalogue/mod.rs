@@ -16,7 +16,7 @@ pub use self::{load::Catalogue, pattern::Pattern};
 
 /// Where CNIs install their plugins if the container runtime names no folder: the default, and that of MicroK8s. The folder
 /// of K3s is missing, because K3s needs its own `flannel` there, and would not create it again.
-pub const PLUGIN_FOLDERS: [&str; 2] = ["/opt/cni/bin", "/var/snap/microk8s/current/opt/cni/bin"];
+pub(crate) const PLUGIN_FOLDERS: [&str; 2] = ["/opt/cni/bin", "/var/snap/microk8s/current/opt/cni/bin"];
 
 /// A CNI, or another program whose traces look similar.
 #[derive(Debug, Clone, Deserialize, Serialize)]
@@ -157,7 +157,7 @@ pub struct Entry {
 
 impl Entry {
     /// Whether some of its routes have this protocol.
-    pub fn uses_protocol(&self, protocol: &str) -> bool {
+    pub(crate) fn uses_protocol(&self, protocol: &str) -> bool {
         let mut protocols = self.protocols.iter().chain(&self.own_protocols);
         protocols.any(|own| own == protocol)
     }

@@ -20,7 +20,7 @@ pub struct Pattern {
 
 impl Pattern {
     /// How many texts of a document would be compiled if they were patterns.
-    pub fn count_in(document: &Value) -> usize {
+    pub(crate) fn count_in(document: &Value) -> usize {
         match document {
             Value::String(text) => usize::from(!is_plain(text)),
             Value::Array(all) => all.iter().map(Self::count_in).sum(),

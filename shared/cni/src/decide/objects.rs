@@ -85,7 +85,7 @@ pub fn custom_resources(definition: &Value) -> Option<String> {
 }
 
 /// The same path in the namespace of an object, if it has one.
-pub fn path_of(object: &Value, all: &str) -> String {
+pub(crate) fn path_of(object: &Value, all: &str) -> String {
     match (object["metadata"]["namespace"].as_str(), all.rsplit_once('/')) {
         (Some(namespace), Some((version, plural))) => format!("{version}/namespaces/{namespace}/{plural}"),
         _ => all.to_owned(),
@@ -93,7 +93,7 @@ pub fn path_of(object: &Value, all: &str) -> String {
 }
 
 /// The finalizers of an object that are not in this list. Only another controller may remove them.
-pub fn other_finalizers<'a>(object: &'a Value, own: &[String]) -> Vec<&'a str> {
+pub(crate) fn other_finalizers<'a>(object: &'a Value, own: &[String]) -> Vec<&'a str> {
     let all = finalizers(object).map(|(_, finalizer)| finalizer);
     all.filter(|finalizer| !own.iter().any(|own| own == finalizer))
         .collect()
@@ -128,7 +128,7 @@ fn removal(path: &str, value: &Value) -> [Value; 2] {
 }
 
 /// The JSON patch that removes the annotations and taints of a CNI from a node.
-pub fn node_patch(node: &Value, residue: &NodeResidue) -> Vec<Value> {
+pub(crate) fn node_patch(node: &Value, residue: &NodeResidue) -> Vec<Value> {
     let annotations = residue.annotations.iter();
     let annotations = annotations.filter(|name| !node["metadata"]["annotations"][name.as_str()].is_null());
     let mut patch: Vec<Value> = annotations
@@ -167,7 +167,7 @@ fn without_running(node: &Value, residue: &NodeResidue) -> Vec<Value> {
 
 /// The JSON patch for the status of a node that clears `NetworkUnavailable`, if the CNI has set it. The controller manager
 /// then removes the taint that belongs to it.
-pub fn status_patch(node: &Value, residue: &NodeResidue, now: &str) -> Vec<Value> {
+pub(crate) fn status_patch(node: &Value, residue: &NodeResidue, now: &str) -> Vec<Value> {
     let Some(reason) = &residue.unavailable else {
         return without_running(node, residue);
     };

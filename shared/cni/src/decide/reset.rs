@@ -15,7 +15,7 @@ use crate::{
 const PROXY: &str = "kube-proxy";
 pub(crate) const BRIDGE: &str = "cni0";
 /// kube-proxy gives this link the address of each Service.
-pub const IPVS_LINK: &str = "kube-ipvs0";
+pub(crate) const IPVS_LINK: &str = "kube-ipvs0";
 
 /// The catalogue for a machine that has left its cluster.
 pub fn catalogue(usual: &Catalogue, local: &Local) -> Catalogue {

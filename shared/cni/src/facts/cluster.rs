@@ -27,7 +27,7 @@ pub struct Cluster {
 
 impl Cluster {
     /// Whether a DaemonSet with the name of a CNI can be its agent: other users can give theirs the same name.
-    pub fn is_cni(&self, agent: &Agent) -> bool {
+    pub(crate) fn is_cni(&self, agent: &Agent) -> bool {
         // That of Weave Net mounts a parent of the folder.
         agent.config_folder.is_some()
             || agent.is_on_host_network

@@ -126,7 +126,7 @@ impl Rule {
     }
 
     /// All comments.
-    pub fn comments(&self) -> impl Iterator<Item = Cow<'_, str>> {
+    pub(crate) fn comments(&self) -> impl Iterator<Item = Cow<'_, str>> {
         self.values("--comment")
     }
 

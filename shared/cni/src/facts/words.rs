@@ -14,7 +14,7 @@ pub struct Words<'a> {
 
 impl<'a> Words<'a> {
     /// Continues with the next line.
-    pub fn next_line(&mut self) {
+    pub(crate) fn next_line(&mut self) {
         self.skip_words();
         self.rest = self.rest.strip_prefix(b"\n").unwrap_or(self.rest);
     }

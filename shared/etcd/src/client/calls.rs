@@ -106,7 +106,7 @@ impl Client {
 
     /// Logs in with etcd authentication. Without TLS, the password is sent only to a loopback address.
     #[must_use]
-    pub fn with_login(self, login: Option<Login>) -> Self {
+    pub(crate) fn with_login(self, login: Option<Login>) -> Self {
         let login = login.filter(|_| self.handshakes.is_some() || Login::stays_local(&self.route.host));
         Self { login, ..self }
     }

@@ -38,7 +38,7 @@ pub enum Fault {
 
 impl Fault {
     /// Whether etcd authentication denied the request. The member itself works.
-    pub fn is_auth(&self) -> bool {
+    pub(crate) fn is_auth(&self) -> bool {
         const MESSAGES: [&str; 6] = [
             // 3.5 returns some internal errors unchanged.
             "auth: user not found",

@@ -77,7 +77,7 @@ impl Connection {
     ///
     /// # Errors
     /// An error of etcd or of the connection.
-    pub async fn unary<Q, A>(&self, path: &'static str, request: Q) -> Result<A, Fault>
+    pub(crate) async fn unary<Q, A>(&self, path: &'static str, request: Q) -> Result<A, Fault>
     where
         Q: Message + 'static,
         A: Message + Default + 'static,
@@ -99,7 +99,7 @@ impl Connection {
     }
 
     /// Adds a token of etcd authentication to all later requests.
-    pub fn set_token(&mut self, token: &str) {
+    pub(crate) fn set_token(&mut self, token: &str) {
         self.token = token.parse().ok();
         self.token.iter_mut().for_each(|token| token.set_sensitive(true));
     }

@@ -18,10 +18,10 @@ pub struct Login {
 
 impl Login {
     /// The text of the fault after a wrong password.
-    pub const REJECTED: &str = "etcd rejects the user or the password";
+    pub(crate) const REJECTED: &str = "etcd rejects the user or the password";
 
     /// Whether a connection to this host does not leave the machine.
-    pub fn stays_local(host: &str) -> bool {
+    pub(crate) fn stays_local(host: &str) -> bool {
         host == "localhost" || host.parse().is_ok_and(|address: IpAddr| address.is_loopback())
     }
 

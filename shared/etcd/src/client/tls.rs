@@ -57,7 +57,7 @@ impl Handshakes {
     ///
     /// # Errors
     /// A network error, or a rejected certificate.
-    pub async fn secured(&self, route: &Route, protocol: Protocol) -> Result<Secured, Fault> {
+    pub(crate) async fn secured(&self, route: &Route, protocol: Protocol) -> Result<Secured, Fault> {
         let config = match protocol {
             Protocol::Two => &self.two,
             Protocol::One => &self.one,

@@ -7,8 +7,8 @@ use super::invalid;
 const MAGIC: u64 = 0xED0C_DAED;
 /// The size of the header of a page, of an element, and of a bucket.
 pub const HEADER: u64 = 16;
-pub const BRANCH: u64 = 1;
-pub const LEAF: u64 = 2;
+pub(crate) const BRANCH: u64 = 1;
+pub(crate) const LEAF: u64 = 2;
 /// A damaged file can have a cycle, or any length of a value.
 const MOST_PAGES: usize = 256;
 const LONGEST: u64 = 64 << 10;

@@ -59,7 +59,7 @@ impl Test {
         }
     }
 
-    pub fn names_an_end(&self) -> bool {
+    pub(crate) fn names_an_end(&self) -> bool {
         let ends: [Field; 5] = [
             Field::Source,
             Field::Destination,

@@ -167,7 +167,7 @@ impl Table {
 
     /// Accepts only packets like this one, before all other rules: one command for each of the senders. Without senders,
     /// the port is open to all.
-    pub fn exception(&self, hook: &Chain, packet: &Packet<'_>, senders: &[IpNet]) -> Vec<String> {
+    pub(crate) fn exception(&self, hook: &Chain, packet: &Packet<'_>, senders: &[IpNet]) -> Vec<String> {
         match packet.is_incoming && !packet.is_reply && !senders.is_empty() {
             true => senders
                 .iter()

@@ -39,7 +39,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    pub fn with_pruning(self, pruning: &'a Pruning) -> Self {
+    pub(crate) fn with_pruning(self, pruning: &'a Pruning) -> Self {
         Self {
             pruning: Some(pruning),
             ..self
@@ -96,7 +96,7 @@ impl<'a> Case<'a> {
         self.others.iter().find(|other| other.process(self.part).is_some())
     }
 
-    pub fn with_value(&self, key: &str, value: &str) -> Option<&Setting> {
+    pub(crate) fn with_value(&self, key: &str, value: &str) -> Option<&Setting> {
         self.settings
             .iter()
             .rfind(|setting| setting.key == key && setting.value == value)

@@ -81,7 +81,7 @@ impl Symptom {
         }
     }
 
-    pub fn saying(self, text: &str) -> Self {
+    pub(crate) fn saying(self, text: &str) -> Self {
         Self {
             said: Some(text.to_owned()).filter(|text| !text.is_empty()),
             ..self

@@ -94,7 +94,7 @@ impl<'a> Unit<'a> {
     }
 
     /// When its program last started.
-    pub fn executed(self) -> Option<i64> {
+    pub(crate) fn executed(self) -> Option<i64> {
         self.time("ExecMainStartTimestamp")
     }
 

@@ -197,7 +197,7 @@ impl Place {
     }
 
     /// The address could be taken for something else.
-    pub fn bad_address(&self) -> HostError {
+    pub(crate) fn bad_address(&self) -> HostError {
         let next = format!("set another address with {}", self.other_address());
         HostError::Unreachable(self.evidence(&format!("invalid address {:?}", self.address), next))
     }
@@ -208,7 +208,7 @@ impl Place {
     }
 
     /// The time limit expired. `began`: whether the script ran.
-    pub fn timed_out(&self, limit: Duration, began: bool) -> HostError {
+    pub(crate) fn timed_out(&self, limit: Duration, began: bool) -> HostError {
         let said = match began {
             true => format!("the command did not end within {limit:?}"),
             false => format!("no login within {limit:?}"),
@@ -237,7 +237,7 @@ impl Place {
     }
 
     /// The script ended with a code other than 0.
-    pub fn script_failed(&self, code: i32, stderr: &str) -> HostError {
+    pub(crate) fn script_failed(&self, code: i32, stderr: &str) -> HostError {
         let code = format!("exit code {code}");
         let line = Some(last_line(stderr)).filter(|line| !line.is_empty()).unwrap_or(&code);
         let next = match () {

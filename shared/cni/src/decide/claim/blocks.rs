@@ -96,7 +96,7 @@ fn only_users<'a>(context: &Context<'a>, protocol: &str) -> Vec<&'a Entry> {
 }
 
 /// Whether the destination of a route can be a block.
-pub fn is_to_block(context: &Context<'_>, route: &Route) -> bool {
+pub(crate) fn is_to_block(context: &Context<'_>, route: &Route) -> bool {
     block(context, route).is_some()
 }
 

@@ -69,7 +69,7 @@ impl<'a> Context<'a> {
 
     /// Whether pods in this network can belong to an entry. Others can use the same name: `mynet` of kube-router is also in
     /// the examples of CNI. So without a plugin of its own, something else of the entry has to be on the node.
-    pub fn uses_network(&self, entry: &Entry, network: &str) -> bool {
+    pub(crate) fn uses_network(&self, entry: &Entry, network: &str) -> bool {
         let mut networks = entry.networks.iter();
         networks.any(|own| own == network) && !self.absent.contains(&entry.name.as_str())
     }
@@ -106,12 +106,12 @@ impl<'a> Context<'a> {
     }
 
     /// Whether an address or a range is completely in a range of pods. What other nodes show does not count.
-    pub fn is_for_pods(&self, text: &str) -> bool {
+    pub(crate) fn is_for_pods(&self, text: &str) -> bool {
         range(text).is_some_and(|inner| self.ranges.iter().any(|range| range.contains(&inner)))
     }
 
     /// Whether a route leads to pods. What another node shows only counts if that node is the next hop.
-    pub fn leads_to_pods(&self, route: &Route) -> bool {
+    pub(crate) fn leads_to_pods(&self, route: &Route) -> bool {
         let next_hop = route.gateway.as_ref().and_then(|gateway| gateway.parse().ok());
         let blocks = next_hop.and_then(|address: IpAddr| self.blocks.get(&address));
         let mut blocks = blocks.into_iter().flatten();

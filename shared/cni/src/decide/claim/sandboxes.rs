@@ -60,7 +60,7 @@ pub fn addresses<'a>(context: &Context<'a>) -> Vec<(&'a Entry, IpAddr)> {
 }
 
 /// Whether a sandbox that this CNI has not connected has an address in one of these ranges.
-pub fn are_for_others(context: &Context<'_>, entry: &Entry, ranges: &[IpNet]) -> bool {
+pub(crate) fn are_for_others(context: &Context<'_>, entry: &Entry, ranges: &[IpNet]) -> bool {
     let existing = existing(context).unwrap_or_default();
     let results = context.local.cache.iter();
     let results = results.filter(|result| existing.contains(result.sandbox.as_str()));
@@ -76,7 +76,7 @@ pub fn are_for_others(context: &Context<'_>, entry: &Entry, ranges: &[IpNet]) ->
 }
 
 /// Whether the runtime shows that a sandbox does not run.
-pub fn has_stopped(context: &Context<'_>, id: &str) -> bool {
+pub(crate) fn has_stopped(context: &Context<'_>, id: &str) -> bool {
     let mut sandboxes = context.local.runtime.sandboxes.iter();
     existing(context).is_some() && !sandboxes.any(|sandbox| sandbox.is_ready && sandbox.id == id)
 }

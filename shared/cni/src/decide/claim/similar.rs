@@ -6,14 +6,14 @@ use crate::catalogue::Pattern;
 const MIN: usize = 4;
 
 /// Whether a name begins like those of a pattern: `calibre0` and `cali[0-9a-f]{11}`. `_` and `-` do not count.
-pub fn is_similar(pattern: &Pattern, name: &str) -> bool {
+pub(crate) fn is_similar(pattern: &Pattern, name: &str) -> bool {
     let start = start(&pattern.to_string());
     let start = start.trim_end_matches(|c: char| !c.is_alphanumeric());
     start.len() >= MIN && name.starts_with(start)
 }
 
 /// Whether a comment begins like those of a pattern: `cali:see-wiki` and `cali:[A-Za-z0-9_-]{16}`.
-pub fn is_similar_comment(pattern: &Pattern, comment: &str) -> bool {
+pub(crate) fn is_similar_comment(pattern: &Pattern, comment: &str) -> bool {
     let start = start(&pattern.to_string());
     start.len() >= MIN && comment.starts_with(&start)
 }

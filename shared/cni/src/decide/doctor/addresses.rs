@@ -73,7 +73,7 @@ pub fn duplicate(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// C04: an address that is not the internal one.
-pub fn other_link(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn other_link(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let problems = context.cluster_nodes().flat_map(|node| {
         let internal: Vec<IpAddr> = node.addresses.iter().filter_map(|text| address(text)).collect();
         let others = chosen(context, node).into_iter();

@@ -21,7 +21,7 @@ use upkeep::finding::{Finding, Level};
 const DEFAULT: &str = "cni0";
 
 /// C07 for `cni0`, C24 for other bridges.
-pub fn old_address(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn old_address(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for (id, is_default) in [("C07", true), ("C24", false)] {
         context.each_node(id, findings, |node| {
             let mut plugins = current(node.local)?.plugins.iter();

@@ -10,7 +10,7 @@ use crate::{catalogue::Entry, facts::Agent};
 use upkeep::finding::{Finding, Level};
 
 /// C10: the scheduler avoids a node.
-pub fn unavailable_network(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn unavailable_network(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let problems = context.cluster_nodes().flat_map(|node| {
         let condition = node.network_unavailable.as_ref().map(|reason| {
             let mut cnis = context.catalogue.cnis();

@@ -8,11 +8,11 @@ pub fn evacuate() -> String {
     command("kubectl evacuate NODE", [])
 }
 
-pub fn pods_on_node() -> String {
+pub(crate) fn pods_on_node() -> String {
     command("kubectl get pods -A -o wide --field-selector spec.nodeName=NODE", [])
 }
 
-pub fn set_env(agent: &Agent, setting: &str) -> String {
+pub(crate) fn set_env(agent: &Agent, setting: &str) -> String {
     command(
         "kubectl set env",
         ["-n", &agent.namespace, &format!("daemonset/{}", agent.name), setting],
@@ -26,7 +26,7 @@ pub fn restart(namespace: &str, name: &str) -> String {
     )
 }
 
-pub fn patch_felix(field: &str, value: &str) -> String {
+pub(crate) fn patch_felix(field: &str, value: &str) -> String {
     let patch = serde_json::json!({"spec": {field: value}}).to_string();
     command(
         "kubectl patch felixconfiguration default --type=merge -p",
@@ -35,7 +35,7 @@ pub fn patch_felix(field: &str, value: &str) -> String {
 }
 
 /// A hint about one node. The flags for the cluster stay as they are, even if a context has `NODE` in its name.
-pub fn for_node(hint: &str, node: &str) -> String {
+pub(crate) fn for_node(hint: &str, node: &str) -> String {
     let target: Vec<String> = target_flags().iter().map(|flag| quoted(flag)).collect();
     let named = |text: &str| text.replace("NODE", &quoted(node));
     match target.join(" ").as_str() {

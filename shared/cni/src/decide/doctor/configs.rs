@@ -50,7 +50,7 @@ pub fn file(config: &Config) -> &str {
     config.path.rsplit('/').next().unwrap_or_default()
 }
 
-pub fn is_local_only(config: &Config) -> bool {
+pub(crate) fn is_local_only(config: &Config) -> bool {
     LOCAL_ONLY.contains(&config.network.as_str())
 }
 
@@ -146,7 +146,7 @@ pub fn several(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// C11: the runtime has not noticed a change.
-pub fn unnoticed(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn unnoticed(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C11", findings, |node| {
         let runtime = &node.local.runtime;
         if node.local.has_failed("crictl", "info") {

@@ -104,7 +104,7 @@ impl<'a> Context<'a> {
     }
 
     /// Runs a check on each node that was read as root, and adds the problems that it returns.
-    pub fn each_node<P>(&self, id: &'static str, findings: &mut Vec<Finding>, problems: impl Fn(&Node<'a>) -> P)
+    pub(crate) fn each_node<P>(&self, id: &'static str, findings: &mut Vec<Finding>, problems: impl Fn(&Node<'a>) -> P)
     where
         P: IntoIterator<Item = Problem>,
     {
@@ -119,7 +119,7 @@ impl<'a> Context<'a> {
     }
 
     /// The same for a setting that only Calico has.
-    pub fn offer_setting(&self, id: &'static str, node: &str, title: &str, setting: Setting) {
+    pub(crate) fn offer_setting(&self, id: &'static str, node: &str, title: &str, setting: Setting) {
         let calico = self.catalogue.entry("calico").filter(|entry| entry.title == title);
         if let Some(agent) = calico.and_then(|entry| self.agents(entry).next()) {
             self.offer(id, node, Fix::Set(agent.clone(), setting));
@@ -132,7 +132,7 @@ impl<'a> Context<'a> {
     }
 
     /// The Node objects that findings can be about.
-    pub fn cluster_nodes(&self) -> impl Iterator<Item = &'a ClusterNode> {
+    pub(crate) fn cluster_nodes(&self) -> impl Iterator<Item = &'a ClusterNode> {
         let nodes = self.cluster.nodes.iter();
         nodes.filter(move |node| self.is_chosen(&node.name))
     }
@@ -188,7 +188,7 @@ impl<'a> Context<'a> {
     }
 
     /// Whether all CNIs that can have written a configuration are removed.
-    pub fn is_leftover(&self, node: &Node<'_>, config: &Config) -> bool {
+    pub(crate) fn is_leftover(&self, node: &Node<'_>, config: &Config) -> bool {
         let is_own = |entry: &&Entry| config.plugins.iter().any(|plugin| entry.plugins.contains(&plugin.kind));
         let mut owners = self.catalogue.cnis().filter(is_own).peekable();
         owners.peek().is_some() && owners.all(|entry| self.is_removed(node, entry))

@@ -161,7 +161,7 @@ fn link_plugins(local: &Local, from: &str, to: &str) -> Fix {
 }
 
 /// C26: nothing in the folder of plugins can run.
-pub fn no_exec(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn no_exec(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C26", findings, |node| {
         let local = node.local;
         let folder = local.runtime.plugin_folders.iter().find(|folder| {

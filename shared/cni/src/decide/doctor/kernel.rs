@@ -88,7 +88,7 @@ pub fn forwarding(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// C16: the policy of FORWARD drops the packets of pods, because no rule accepts them. Docker sets this policy.
-pub fn forward_policy(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn forward_policy(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C16", findings, |node| {
         let local = node.local;
         // Without a CNI there are no pods.

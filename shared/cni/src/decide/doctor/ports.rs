@@ -51,7 +51,7 @@ pub fn tunnels(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// C17: another program uses the port of a tunnel or of BGP.
-pub fn other_process(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn other_process(context: &Context<'_>, findings: &mut Vec<Finding>) {
     context.each_node("C17", findings, |node| {
         let local = node.local;
         let down = local.links.iter().filter(|link| !link.is_up);

@@ -20,7 +20,7 @@ const CHAINS: [&str; 2] = ["KUBE-SERVICES", "KUBE-ROUTER-SERVICES"];
 const INSTALL_PROXY: &str =
     "install kube-proxy, for example with 'kubeadm init phase addon kube-proxy', or a CNI that replaces it";
 /// How to find out why kube-proxy does not work on a node.
-pub fn check_proxy() -> String {
+pub(crate) fn check_proxy() -> String {
     format!("check the pod of kube-proxy: '{}'", commands::pods_on_node())
 }
 

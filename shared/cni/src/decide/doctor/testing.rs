@@ -90,7 +90,7 @@ pub fn with_calico() -> Local {
 }
 
 /// With Flannel, as its manifest configures it.
-pub fn with_flannel() -> Local {
+pub(crate) fn with_flannel() -> Local {
     let mut local = local();
     local.configs = vec![config("10-flannel.conflist", "cbr0", "flannel")];
     local.runtime.loaded = vec!["cbr0".to_owned()];

@@ -74,7 +74,7 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// C05: nobody renews the token.
-pub fn not_renewed(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn not_renewed(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let Some(agent) = agent(context).filter(|agent| agent.config_folder.is_some()) else {
         return;
     };

@@ -51,7 +51,7 @@ pub fn different(context: &Context<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// The version of a plugin itself, if it prints one.
-pub fn own_version(local: &Local, program: &str) -> Option<[u64; 3]> {
+pub(crate) fn own_version(local: &Local, program: &str) -> Option<[u64; 3]> {
     let (path, _) = local.plugin_file(program)?;
     version(local.plugin_versions.get(&path)?.own.as_ref()?)
 }

@@ -16,7 +16,7 @@ const SPECIAL: [char; 5] = ['#', '"', '\'', '\\', '['];
 ///
 /// Without this rule, a node cannot reach its own addresses. So this is a part of what the node undoes if no new SSH
 /// connection works.
-pub fn restore_local_rule(context: &Context<'_>, claims: &[&Claim], plan: &mut Plan) {
+pub(crate) fn restore_local_rule(context: &Context<'_>, claims: &[&Claim], plan: &mut Plan) {
     let is_own = |name: &str| claims.iter().any(|claim| claim.cni == name);
     let mut entries = context.cnis().filter(|entry| is_own(&context.listed(entry).name));
     // With 0, this would delete the only rule.

@@ -142,7 +142,7 @@ pub fn is_only_cni(local: &Local, claims: &[&Claim]) -> bool {
 }
 
 /// Deletes the CNI configurations in claims.
-pub fn retire(claims: &[&Claim]) -> Option<Batch> {
+pub(crate) fn retire(claims: &[&Claim]) -> Option<Batch> {
     paths(Tool::Delete, configs(claims).into_iter())
 }
 
@@ -225,7 +225,7 @@ fn obstacles<'a>(local: &'a Local, attached: &[Attached<'_>]) -> Vec<&'a str> {
 }
 
 /// Removes those of these sandboxes that have stopped. kubelet would do that within a minute, but needs a CNI for it.
-pub fn remove_stopped(local: &Local, ids: &BTreeSet<String>) -> Vec<Batch> {
+pub(crate) fn remove_stopped(local: &Local, ids: &BTreeSet<String>) -> Vec<Batch> {
     let stopped: Vec<&Sandbox> = local
         .runtime
         .sandboxes
@@ -281,14 +281,14 @@ fn forget(local: &Local, attached: &[Attached<'_>]) -> Option<Batch> {
 }
 
 /// The path of the shim, if it exists. After a run, it is only left if the node has lost its power meanwhile.
-pub fn old_shim(local: &Local) -> Option<&str> {
+pub(crate) fn old_shim(local: &Local) -> Option<&str> {
     let shim = shim::path(local);
     let mut configs = local.configs.iter().map(|config| config.path.as_str());
     configs.find(|path| *path == shim)
 }
 
 /// Deletes the shim of an earlier run. No pod can start with it, so it is deleted whatever the command removes.
-pub fn delete_shim(context: &Context<'_>, plan: &mut Plan) {
+pub(crate) fn delete_shim(context: &Context<'_>, plan: &mut Plan) {
     let shim = old_shim(context.local);
     plan.remove.extend(paths(Tool::Delete, shim.into_iter()));
 }

@@ -161,7 +161,7 @@ impl Removal<'_> {
 impl NodePlan {
     /// Also counts the sandboxes of an earlier plan that still exist. Without a saved result, only the CNI configuration has
     /// shown whose they are, and it may be deleted now.
-    pub fn keep_sandboxes(&mut self, earlier: &Self, local: &Local) {
+    pub(crate) fn keep_sandboxes(&mut self, earlier: &Self, local: &Local) {
         let existing = local.runtime.sandboxes.iter().map(|sandbox| &sandbox.id);
         let left = existing.filter(|id| earlier.sandboxes.contains(*id));
         self.sandboxes.extend(left.cloned());

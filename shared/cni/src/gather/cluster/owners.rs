@@ -12,7 +12,7 @@ use super::{
 };
 use crate::facts::Owner;
 
-pub const HELM: &str = "Helm";
+pub(crate) const HELM: &str = "Helm";
 /// The group of the controller in k3s and RKE2 that installs Helm charts.
 const CHARTS: &str = "helm.cattle.io";
 
@@ -23,7 +23,7 @@ struct Chart {
 }
 
 /// The names of all HelmCharts. Their controller names the release in the same way.
-pub async fn charts(reader: &Reader<'_>, found: &Discovery) -> BTreeSet<String> {
+pub(crate) async fn charts(reader: &Reader<'_>, found: &Discovery) -> BTreeSet<String> {
     let Some(kind) = found.versions(CHARTS, "helmcharts").next() else {
         return BTreeSet::new();
     };

@@ -14,7 +14,7 @@ use crate::health::{
 };
 
 /// A server without its database would create an empty cluster. One that joins another server gets the data from there.
-pub fn lost_data(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn lost_data(case: &Case<'_>) -> Option<Cause> {
     let own: &Reading = case.own;
     let has_other_source = || {
         ["server", "datastore-endpoint"]
@@ -36,7 +36,7 @@ pub fn lost_data(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// With this setting, a start removes all other members of etcd, or fails.
-pub fn pending_reset(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn pending_reset(case: &Case<'_>) -> Option<Cause> {
     let setting: Setting = case
         .own
         .option("cluster-reset")
@@ -46,7 +46,7 @@ pub fn pending_reset(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// A start writes the kubeconfigs again, and renews the certificates that have expired.
-pub fn own_files(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn own_files(case: &Case<'_>) -> Option<Cause> {
     let own: &Reading = case.own;
     if !own.is_bundle(case.part) || case.is_down() {
         return None;

@@ -61,12 +61,12 @@ fn runtime_in_conflict(own: &Reading) -> Option<&str> {
     with_cgroupfs(own.ask("containerd", &own.configuration(CONTAINERD)?)?)
 }
 
-pub fn drivers_differ(own: &Reading) -> bool {
+pub(crate) fn drivers_differ(own: &Reading) -> bool {
     runtime_in_conflict(own).is_some()
 }
 
 /// The edit of a file that only disables the CRI, as that of Docker's package. Without that line, the driver is cgroupfs.
-pub fn instead_of_stub(case: &Case<'_>, file: &str) -> Option<String> {
+pub(crate) fn instead_of_stub(case: &Case<'_>, file: &str) -> Option<String> {
     let is_stub: bool = own_settings(case, file).all(|setting| setting.key == "disabled_plugins");
     (is_stub && kubelet_uses_systemd(case.own)).then(|| with_copy(case, file, DEFAULTS))
 }
@@ -76,12 +76,12 @@ fn own_settings<'a>(case: &'a Case<'_>, file: &'a str) -> impl Iterator<Item = &
 }
 
 /// Nothing else can explain that symptom.
-pub fn without_other_symptom(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn without_other_symptom(case: &Case<'_>) -> Option<Cause> {
     (case.symptom.state == State::OtherCgroups).then(|| cause(case))?
 }
 
 /// A static pod can be down for many other reasons, so this comes last.
-pub fn behind_static_pod(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn behind_static_pod(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down()).then(|| cause(case))?
 }
 

@@ -117,7 +117,7 @@ pub fn expired(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// Whether a kubelet that runs has just been given a token for its certificate.
-pub fn is_requested(case: &Case<'_>) -> bool {
+pub(crate) fn is_requested(case: &Case<'_>) -> bool {
     case.part == KUBELET
         && !case.is_down()
         && case

@@ -64,7 +64,7 @@ fn needs_inodes(disk: &Disk<'_>) -> bool {
 }
 
 /// One that takes no more writes.
-pub fn failed_disk(own: &Reading) -> Option<Disk<'_>> {
+pub(crate) fn failed_disk(own: &Reading) -> Option<Disk<'_>> {
     let has_failed = |disk: &Disk<'_>| disk.is_read_only || is_out_of_bytes(disk) || is_out_of_inodes(disk);
     disks(own).into_iter().find(has_failed)
 }
@@ -173,7 +173,7 @@ impl Reading {
 }
 
 /// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
-pub fn unused_images(own: &Reading, pruning: &Pruning) -> Option<Vec<Image>> {
+pub(crate) fn unused_images(own: &Reading, pruning: &Pruning) -> Option<Vec<Image>> {
     let of_pods: Vec<(&str, &str)> = match is_server_down(own) {
         true => Vec::new(),
         false => {

@@ -11,7 +11,7 @@ use crate::health::{
     steps::{correct, editor, replace, sed},
 };
 
-pub fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down() && case.own.has(&case.part.manifest())).then_some(())?;
     let file: String = case.own.configuration(KUBELET)?;
     case.own.file(&file).filter(|text| !text.is_empty())?;
@@ -45,7 +45,7 @@ pub fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-pub fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
     let file: String = (case.part.is_pod() && case.is_down()).then(|| case.part.manifest())?;
     let text: String = format!("{file} {}", case.own.entry(&file)?.defect()?);
     Some(
@@ -67,7 +67,7 @@ pub fn empty_configuration(case: &Case<'_>) -> Option<Cause> {
     Some(cause.showing(error).about(&file))
 }
 
-pub fn syntax(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn syntax(case: &Case<'_>) -> Option<Cause> {
     let own = case.own;
     let manifest: Option<String> = case.part.is_pod().then(|| case.part.manifest());
     let configuration: Option<String> = own

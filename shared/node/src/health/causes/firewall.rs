@@ -10,14 +10,14 @@ use crate::{
     health::{Reading, case::Case, chain::State, parts::API_SERVER, steps::on_node},
 };
 
-pub fn closed_port(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn closed_port(case: &Case<'_>) -> Option<Cause> {
     unreached(case)
         .iter()
         .find_map(|(host, port)| on_the_way(case, host, *port))
 }
 
 /// Examines both ends of a connection from the node, or from the machine of the user to it.
-pub fn on_the_way(case: &Case<'_>, host: &str, port: u16) -> Option<Cause> {
+pub(crate) fn on_the_way(case: &Case<'_>, host: &str, port: u16) -> Option<Cause> {
     let is_from_user: bool = case.part == API_SERVER && case.symptom.state == State::CutOff;
     let is_local: bool = case.own.is_own(host) && !is_from_user;
     let server: Option<IpAddr> = host.parse().ok();

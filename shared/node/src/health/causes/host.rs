@@ -18,9 +18,9 @@ use crate::health::{
 /// In seconds.
 const LARGE_SKEW: u64 = 120;
 /// A service that already runs can wait half an hour before it asks its server again.
-pub const SET_CLOCK: &str = "timedatectl set-ntp false && timedatectl set-ntp true";
+pub(crate) const SET_CLOCK: &str = "timedatectl set-ntp false && timedatectl set-ntp true";
 
-pub fn difference_of_clock(own: &Reading) -> Option<String> {
+pub(crate) fn difference_of_clock(own: &Reading) -> Option<String> {
     let skew: u64 = Some(own.skew.unsigned_abs()).filter(|skew| *skew > LARGE_SKEW)?;
     let direction: &str = if own.skew > 0 { "ahead of" } else { "behind" };
     Some(format!(

@@ -98,7 +98,7 @@ fn lack(own: &Reading, left: u64) -> Cause {
 }
 
 /// The number of entries, the limit, and the line of the kernel. A full table drops nothing while it has entries to give up.
-pub fn full_conntrack(own: &Reading) -> Option<(u32, u32, Option<&str>)> {
+pub(crate) fn full_conntrack(own: &Reading) -> Option<(u32, u32, Option<&str>)> {
     let [count, most] = ["count", "max"].map(|name| {
         let text: &str = own.ask("kernel", &format!("sys/net/netfilter/nf_conntrack_{name}"))?;
         text.trim().parse::<u32>().ok()
@@ -177,7 +177,7 @@ fn is_checked_at_boot(own: &Reading, mount: &str) -> bool {
 }
 
 /// The kernel's name of the device that is mounted there: `vda1`, `dm-0`.
-pub fn device_at<'a>(own: &'a Reading, mount: &str) -> Option<&'a str> {
+pub(crate) fn device_at<'a>(own: &'a Reading, mount: &str) -> Option<&'a str> {
     let mut mounts = own
         .ask("kernel", "mounts")?
         .lines()

@@ -66,7 +66,7 @@ pub fn known(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// A kubelet that is stopped has no log that counts, but its program still checks flags.
-pub fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
     (case.part == KUBELET && case.is_down()).then_some(())?;
     let program: Setting = case
         .own
@@ -194,7 +194,7 @@ fn keys(setting: &Setting) -> impl Iterator<Item = &str> {
 }
 
 /// The error of a program that has exited names one of its settings. This needs no knowledge of the error.
-pub fn named_setting(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn named_setting(case: &Case<'_>) -> Option<Cause> {
     matches!(case.symptom.state, State::Down | State::Rejected).then_some(())?;
     let mut lines = case
         .errors()

@@ -106,7 +106,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
 }
 
 /// The edit, if the setting is more likely wrong than the file.
-pub fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
+pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
     let installed = || {
         let found: &str = case.own.ask(
             "program",
@@ -232,7 +232,7 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// The CNI has installed its files in the usual folder, and a setting names an empty one.
-pub fn cni_folders(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
     (case.symptom.link == Link::PodNetwork).then_some(())?;
     let own: &Reading = case.own;
     own.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {

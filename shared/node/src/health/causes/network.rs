@@ -103,7 +103,7 @@ pub fn name(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// A server that is down looks the same, so another URL has to answer.
-pub fn wrong_server(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
     let own: &Reading = case.own;
     let (setting, server): (Setting, Part) = match case.part {
         API_SERVER => (
@@ -160,7 +160,7 @@ pub fn other_server(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// An etcd that is no static pod of this node.
-pub fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
     let setting: &Setting = case.settings.iter().rfind(|setting| setting.key == "--etcd-servers")?;
     let silent: Vec<(String, u16)> = unreached(case);
     setting
@@ -184,7 +184,7 @@ pub fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// The setting that sends the requests of a unit to its API server through a proxy.
-pub fn proxy_of(own: &Reading, part: Part) -> Option<Setting> {
+pub(crate) fn proxy_of(own: &Reading, part: Part) -> Option<Setting> {
     let (host, _) = authority(&own.upstream(part)?.value)
         .filter(|(host, _)| !["127.0.0.1", "localhost"].contains(&host.as_str()))?;
     let settings: Vec<Setting> = own.settings_in(&own.start_files(part));

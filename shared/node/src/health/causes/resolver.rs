@@ -40,7 +40,7 @@ pub fn lost_resolver(own: &Reading) -> Option<Lost> {
     })
 }
 
-pub fn missing_file(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn missing_file(case: &Case<'_>) -> Option<Cause> {
     let needs_sandbox: bool =
         [Link::Host, Link::PodNetwork].contains(&case.symptom.link) || (case.part.is_pod() && case.is_down());
     if !needs_sandbox {
@@ -68,7 +68,7 @@ fn step(kubelet: &Case<'_>, Lost { setting, path }: &Lost) -> String {
 }
 
 /// The step for a file that systemd-resolved would write.
-pub fn start_resolved(own: &Reading, path: &str) -> Option<String> {
+pub(crate) fn start_resolved(own: &Reading, path: &str) -> Option<String> {
     let is_its_file: bool = own.ask("real", path)?.starts_with("/run/systemd/resolve/");
     let is_stopped: bool = own
         .unit(RESOLVED)
@@ -79,7 +79,7 @@ pub fn start_resolved(own: &Reading, path: &str) -> Option<String> {
 }
 
 /// The step that gives a file the name servers of another node, if it has none of them. A copy keeps the old content.
-pub fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
+pub(crate) fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
     let own: Vec<IpAddr> = case.own.name_servers(path);
     case.own.file(path).filter(|_| upkeep::ui::quoted(path) == path)?;
     case.others.iter().find_map(|peer| {

@@ -54,7 +54,7 @@ pub fn removal(file: &str) -> String {
     format!("mv --backup=numbered {word} /root")
 }
 
-pub fn second_manifest(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn second_manifest(case: &Case<'_>) -> Option<Cause> {
     if !case.part.is_pod() {
         return None;
     }

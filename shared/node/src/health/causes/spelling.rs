@@ -49,7 +49,7 @@ fn cause(wrong: &str, right: &str, hint: String) -> Cause {
     Cause::new("misspelt", format!("a setting has {wrong} instead of {right}"), hint)
 }
 
-pub fn in_unit(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
     // A bundle waits for ever instead of an exit.
     let waits: bool = case.symptom.state == State::Starting && case.own.is_bundle(case.part);
     let fails: bool = matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni);
@@ -72,7 +72,7 @@ pub fn in_unit(case: &Case<'_>) -> Option<Cause> {
         })
 }
 
-pub fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
     (matches!(case.symptom.state, State::Down | State::Rejected) && !case.own.is_bundle(case.part)).then_some(())?;
     case.own
         .settings_in(case.own.kubeconfig(case.part).as_slice())
@@ -88,7 +88,7 @@ pub fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// An unknown flag ends each static pod. The kubelet can take a minute until it tries, and so until a log says that.
-pub fn of_flag(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn of_flag(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down()).then_some(())?;
     case.differences().iter().find_map(|one| {
         let (own, usual) = one.own.as_ref().zip(one.usual.as_ref())?;

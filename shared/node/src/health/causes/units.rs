@@ -35,7 +35,7 @@ pub fn stopped(case: &Case<'_>) -> Option<Cause> {
     Some(cause.repaired_by(Some(Repair::Start(name.to_owned()))).until_join())
 }
 
-pub fn not_installed(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
     let (Part::Unit(name), true) = (case.part, case.is_down()) else {
         return None;
     };
@@ -75,7 +75,7 @@ pub fn not_installed(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// Such a kubelet runs alone, without an API server.
-pub fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
     let files: Vec<String> = case.own.start_files(KUBELET);
     files.iter().try_for_each(|file| case.own.file(file).map(drop))?;
     (case.symptom.link >= Link::Kubelet && !case.own.settings_in(&files).iter().any(Setting::is_flag)).then_some(())?;
@@ -104,7 +104,7 @@ pub fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
     ))
 }
 
-pub fn not_joined(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
     let own = case.own;
     let is_reset: bool = case.part == KUBELET
         && [&own.kubelet_config(), KUBECONFIG]
@@ -129,7 +129,7 @@ pub fn not_joined(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// The unit ignores a missing file.
-pub fn lost_flags(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn lost_flags(case: &Case<'_>) -> Option<Cause> {
     (case.part == KUBELET && matches!(case.symptom.state, State::Down | State::IgnoresCni)).then_some(())?;
     case.with_value("EnvironmentFile", &format!("-{FLAGS}"))?;
     let text: String = format!("{FLAGS} {}", case.own.entry(FLAGS)?.defect()?);
@@ -141,7 +141,7 @@ pub fn lost_flags(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// Docker's package of containerd has this setting.
-pub fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
     (case.part.name() == "containerd" && case.symptom.state == State::Silent).then_some(())?;
     let setting: &Setting = case
         .settings

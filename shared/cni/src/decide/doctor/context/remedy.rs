@@ -59,7 +59,7 @@ impl<'a> Context<'a> {
     }
 
     /// The API groups in which a removed CNI has left definitions of custom resources.
-    pub fn groups_left<'e>(&self, entry: &'e Entry) -> Vec<&'e str> {
+    pub(crate) fn groups_left<'e>(&self, entry: &'e Entry) -> Vec<&'e str> {
         let has_agent = |group: &String| {
             let mut users = self.catalogue.cnis().filter(|entry| entry.groups.contains(group));
             users.any(|entry| self.is_installed(entry) != Some(false))

@@ -105,7 +105,7 @@ pub fn results(text: &str) -> Vec<CachedResult> {
 }
 
 /// Results of which only the name was read: empty files, and those after the first thousands.
-pub fn unread_results(files: &BTreeMap<String, File>, read: &[CachedResult]) -> Vec<CachedResult> {
+pub(crate) fn unread_results(files: &BTreeMap<String, File>, read: &[CachedResult]) -> Vec<CachedResult> {
     let read: BTreeSet<&str> = read.iter().map(|result| result.path.as_str()).collect();
     let files = files
         .iter()

@@ -43,7 +43,7 @@ fn filter(line: &str, link: &str, direction: &str) -> Option<BpfFilter> {
 }
 
 /// Adds the programs of `bpftool cgroup show PATH`. A cgroup can be mounted in several places.
-pub fn add_cgroup(known: &mut Vec<BpfFilter>, path: &str, text: &str) {
+pub(crate) fn add_cgroup(known: &mut Vec<BpfFilter>, path: &str, text: &str) {
     for line in text.lines().take(1_000) {
         let words: Vec<&str> = line.split_whitespace().collect();
         let [id, hook, .., name] = words[..] else { continue };

@@ -63,11 +63,11 @@ fn outranks_messages(thing: &Named) -> bool {
     matches!(thing, Named::Image(_) | Named::Permission(_))
 }
 
-pub fn before_messages(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn before_messages(case: &Case<'_>) -> Option<Cause> {
     first(case, outranks_messages)
 }
 
-pub fn after_messages(case: &Case<'_>) -> Option<Cause> {
+pub(crate) fn after_messages(case: &Case<'_>) -> Option<Cause> {
     first(case, |thing| !outranks_messages(thing))
 }
 

@@ -27,7 +27,7 @@ fn cause(name: &str, hint: String) -> Cause {
     Cause::new("no-name", format!("the node cannot resolve the name {name}"), hint)
 }
 
-pub fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
+pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
     let own: &Reading = case.own;
     if !is_plain(name) || own.file("/etc/hosts").is_none() || in_hosts(own, name).is_some() {
         return None;

@@ -141,7 +141,7 @@ fn set_aside(path: &str) -> String {
 }
 
 /// A file that a unit has written itself, and that its last error rejects. A setting or a certificate is none.
-pub fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
+pub(crate) fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
     let (Part::Unit(_), State::Down) = (case.part, &case.symptom.state) else {
         return None;
     };
