@@ -50,8 +50,8 @@ const CNI_PURGE: &[&[&str]] = &[
     &["run"],
 ];
 const ETCD: &[&[&str]] = &[
-    &["id", "version", "wire", "exposition", "histogram", "vars"],
-    &["members", "metrics"],
+    &["id", "version", "wire", "exposition", "histogram"],
+    &["members", "metrics", "vars"],
     &["quorum", "snapshot"],
     &["gate", "client"],
     &["whatif"],

@@ -93,8 +93,8 @@ impl Bed<'_> {
         run(self.cluster, &self.login, &[&["doctor"], args].concat())
     }
 
-    pub fn begin(&self) -> Live {
-        let mut command = plain(&["calico", "--yes"]);
+    pub fn begin(&self, flags: &[&str]) -> Live {
+        let mut command = plain(&[&["calico"], flags].concat());
         command.envs(self.cluster.env()).args(&self.login);
         Live::start(command)
     }
@@ -229,12 +229,19 @@ fn with_two_cnis_pods_move_and_budgets_hold() {
             .expect(1)
             .says("the runtime uses 10-calico.conflist and ignores 20-next.conflist");
 
+        // Only on cp1 does a pod prove that the next network works.
+        run(bed.cluster, &bed.login, &["calico", "--yes"])
+            .expect(3)
+            .says("can take over the pods of cp2, cp3");
         let ran = std::thread::scope(|scope| {
             let removal = scope.spawn(|| {
                 run(
                     bed.cluster,
                     &bed.login,
-                    &incident("cni-purge calico", &["--yes", "-o", "json"]),
+                    &incident(
+                        "cni-purge calico",
+                        &["--yes", "--ignore-preflight-errors=Successor", "-o", "json"],
+                    ),
                 )
             });
             wait_for("the removal", DEFAULT_TIMEOUT, || {

@@ -6,15 +6,15 @@ use crate::{
     rescue::{LOSE_OWN, STOP},
 };
 
-fn killed_at_each(bed: &Bed<'_>, lines: &[&str]) {
+fn killed_at_each(bed: &Bed<'_>, flags: &[&str], lines: &[&str]) {
     let host = bed.hosts.host(2);
     fail(host, STOP[0], STOP[1], "1", LOSE_OWN);
     fail(host, "ipset", "-exist -", "1", LOSE_OWN);
     for line in lines {
         // Dropping it is `kill -9`.
-        bed.begin().wait_for(line);
+        bed.begin(flags).wait_for(line);
     }
-    bed.purge(&["--yes"]).expect(0);
+    bed.purge(flags).expect(0);
     assert_eq!(faults(host), 2);
     bed.assert_removed();
     assert!(bed.cordoned().is_empty());
@@ -25,6 +25,7 @@ fn an_outage_is_finished_by_the_next_run() {
     with_calico(|bed| {
         killed_at_each(
             bed,
+            &["--yes"],
             &[
                 "cp1 cordoned",
                 "no longer uses Calico",
@@ -43,6 +44,7 @@ fn a_move_is_finished_by_the_next_run() {
         (1..=3).for_each(|number| bed.add_bridge(number));
         killed_at_each(
             bed,
+            &["--yes", "--ignore-preflight-errors=Successor"],
             &[
                 "pod/web-",
                 "no longer uses Calico",

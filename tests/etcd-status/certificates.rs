@@ -127,7 +127,7 @@ fn c1_names_only() {
     );
     let ran = look(&etcd, &[]).expect(1);
     ran.says("UNKNOWN")
-        .says("because it doesn't contain any IP SANs")
+        .says("certificate is valid for cp1, cp1.example, not 127.")
         .says("WARN C1")
         .says_nothing_of("LOST");
 }
