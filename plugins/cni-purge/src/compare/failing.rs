@@ -133,7 +133,7 @@ fn named(config: &Config, error: &str) -> Option<(String, String)> {
     let has_line = |setting: &Setting| has_word(error, &format!("{}:{}", setting.file, setting.line));
     let edited = config.differences().find(|one| {
         let is_new = |word: &&str| one.usual.as_ref().is_none_or(|usual| !has_word(&usual.text, word));
-        one.own.as_ref().is_some_and(|own| {
+        one.actual.as_ref().is_some_and(|own| {
             has_line(own)
                 || own
                     .value

@@ -12,8 +12,11 @@ use super::{
 };
 use crate::images::Pruning;
 
+/// What the rules for causes get: one symptom of one node, and the working nodes to compare it with.
 pub(super) struct Case<'a> {
-    pub own: &'a Reading,
+    /// The broken node.
+    pub node: &'a Reading,
+    /// Working nodes.
     pub others: &'a [Reading],
     pub symptom: &'a Symptom,
     /// Whose settings are examined. At first, that of the symptom.
@@ -26,13 +29,13 @@ pub(super) struct Case<'a> {
 }
 
 impl<'a> Case<'a> {
-    pub fn new(own: &'a Reading, others: &'a [Reading], symptom: &'a Symptom) -> Self {
+    pub fn new(node: &'a Reading, others: &'a [Reading], symptom: &'a Symptom) -> Self {
         Self {
-            own,
+            node,
             others,
             symptom,
             part: symptom.part,
-            settings: own.settings(symptom.part),
+            settings: node.settings(symptom.part),
             pruning: None,
             errors: OnceCell::new(),
             differences: OnceCell::new(),
@@ -50,7 +53,7 @@ impl<'a> Case<'a> {
     pub fn about(&self, part: Part) -> Self {
         Self {
             part,
-            settings: self.own.settings(part),
+            settings: self.node.settings(part),
             errors: OnceCell::new(),
             differences: OnceCell::new(),
             ..*self
@@ -63,8 +66,8 @@ impl<'a> Case<'a> {
             let logged: Vec<String> = match self.symptom.state {
                 State::Stopped | State::CutOff | State::Rejected => Vec::new(),
                 // Without a CNI, the kubelet logs only what follows from that.
-                _ if self.symptom.link == Link::PodNetwork && self.part == self.own.kubelet() => Vec::new(),
-                _ => logs::errors(self.own, self.part),
+                _ if self.symptom.link == Link::PodNetwork && self.part == self.node.kubelet() => Vec::new(),
+                _ => logs::errors(self.node, self.part),
             };
             self.symptom
                 .said
@@ -79,7 +82,7 @@ impl<'a> Case<'a> {
     /// survived its earlier errors.
     pub fn last_errors(&self) -> &[String] {
         // A bundle that waits has started no kubelet yet.
-        let waits: bool = self.symptom.state == State::Starting && self.own.is_bundle(self.part);
+        let waits: bool = self.symptom.state == State::Starting && self.node.is_bundle(self.part);
         match waits || self.symptom.state == State::Down || self.symptom.link == Link::PodNetwork {
             true => self.errors().get(..3).unwrap_or(self.errors()),
             false => self.symptom.said.as_slice(),

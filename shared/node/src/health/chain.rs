@@ -96,18 +96,18 @@ impl Symptom {
     }
 }
 
-pub(super) fn first(own: &Reading, view: &View) -> Option<Symptom> {
+pub(super) fn first(node: &Reading, view: &View) -> Option<Symptom> {
     if view.depth == Depth::Units {
-        let mut units = own.runtimes().into_iter().chain([own.kubelet()]);
-        return units.find_map(|part| unit(own, part));
+        let mut units = node.runtimes().into_iter().chain([node.kubelet()]);
+        return units.find_map(|part| unit(node, part));
     }
-    let symptom: Symptom = LINKS.into_iter().find_map(|link| of_link(own, view, link))?;
+    let symptom: Symptom = LINKS.into_iter().find_map(|link| of_link(node, view, link))?;
     // The part that ends a bundle can start after its kubelet.
     let is_late_exit: bool = (Link::ApiServer..=Link::Controllers).contains(&symptom.link)
-        && own.is_bundled_server()
-        && is_in_loop(own, own.kubelet());
+        && node.is_bundled_server()
+        && is_in_loop(node, node.kubelet());
     Some(match is_late_exit {
-        true => Symptom::new(Link::Kubelet, own.kubelet(), State::Down, "does not start"),
+        true => Symptom::new(Link::Kubelet, node.kubelet(), State::Down, "does not start"),
         false => symptom,
     })
 }
@@ -146,62 +146,62 @@ pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom>
     }
 }
 
-pub(super) fn unit(own: &Reading, part: Part) -> Option<Symptom> {
-    let unit = own.unit(part.name())?;
+pub(super) fn unit(node: &Reading, part: Part) -> Option<Symptom> {
+    let unit = node.unit(part.name())?;
     let link: Link = match part {
-        _ if part == own.kubelet() => Link::Kubelet,
+        _ if part == node.kubelet() => Link::Kubelet,
         ETCD_UNIT => Link::Etcd,
         _ => Link::Runtime,
     };
-    let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| own.is_recent(at, BRIEFLY));
+    let is_new_try: bool = unit.get("NRestarts") != "0" && unit.started().is_some_and(|at| node.is_recent(at, BRIEFLY));
     let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
         ("inactive", _) => (State::Stopped, "is stopped"),
         // etcd waits for the watches of its clients at a stop, until systemd kills it.
         ("failed", _) if part == ETCD_UNIT && unit.get("Result") == "timeout" => (State::Stopped, "is stopped"),
         ("failed", _) | (_, "auto-restart") => (State::Down, "does not start"),
-        ("active" | "reloading", _) if !is_new_try => return frozen(own, link, part),
+        ("active" | "reloading", _) if !is_new_try => return frozen(node, link, part),
         _ => (State::Starting, "has not finished its start"),
     };
     Some(Symptom::new(link, part, state, predicate))
 }
 
-fn kubelet(own: &Reading) -> Option<Symptom> {
-    let part: Part = own.kubelet();
-    let found: Option<Symptom> = unit(own, part).or_else(|| health(own, Link::Kubelet, part));
-    if !own.is_bundle(part) {
+fn kubelet(node: &Reading) -> Option<Symptom> {
+    let part: Part = node.kubelet();
+    let found: Option<Symptom> = unit(node, part).or_else(|| health(node, Link::Kubelet, part));
+    if !node.is_bundle(part) {
         return found;
     }
     let Some(symptom) = found else {
-        return runtime(own, &[part]);
+        return runtime(node, &[part]);
     };
-    let awaited = || (symptom.state == State::Starting).then(|| awaited(own, part))?;
+    let awaited = || (symptom.state == State::Starting).then(|| awaited(node, part))?;
     let exits = || {
-        let is_between_exits: bool = matches!(symptom.state, State::Starting | State::Silent) && is_in_loop(own, part);
+        let is_between_exits: bool = matches!(symptom.state, State::Starting | State::Silent) && is_in_loop(node, part);
         is_between_exits.then(|| Symptom::new(Link::Kubelet, part, State::Down, "does not start"))
     };
     Some(exits().or_else(awaited).unwrap_or(symptom))
 }
 
 /// A bundle starts one part after another, so it can run for many seconds before a wrong setting ends it.
-pub(super) fn is_in_loop(own: &Reading, part: Part) -> bool {
-    let restarts: Option<u32> = own
+pub(super) fn is_in_loop(node: &Reading, part: Part) -> bool {
+    let restarts: Option<u32> = node
         .unit(part.name())
         .and_then(|unit| unit.get("NRestarts").parse().ok());
-    restarts >= Some(2) && own.process(part).is_none_or(|process| process.age < LONGEST_TRY)
+    restarts >= Some(2) && node.process(part).is_none_or(|process| process.age < LONGEST_TRY)
 }
 
 /// A bundle waits without a limit for the quorum of its etcd, or for the server that it joins.
-fn awaited(own: &Reading, part: Part) -> Option<Symptom> {
-    match own.has_embedded_etcd() {
-        true => inner(own, Link::Etcd, ETCD),
-        false => unreached_upstream(own, part),
+fn awaited(node: &Reading, part: Part) -> Option<Symptom> {
+    match node.has_embedded_etcd() {
+        true => inner(node, Link::Etcd, ETCD),
+        false => unreached_upstream(node, part),
     }
 }
 
 /// A part inside of the process of a bundle.
-fn inner(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    let symptom: Symptom = health(own, link, part)?;
-    let holder: Part = own.holder(part);
+fn inner(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let symptom: Symptom = health(node, link, part)?;
+    let holder: Part = node.holder(part);
     Some(Symptom {
         part: holder,
         text: format!("{holder} runs, but its {part} is not healthy"),
@@ -209,88 +209,88 @@ fn inner(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
     })
 }
 
-fn unreached_upstream(own: &Reading, part: Part) -> Option<Symptom> {
-    let server = own
+fn unreached_upstream(node: &Reading, part: Part) -> Option<Symptom> {
+    let server = node
         .upstream(part)
-        .filter(|server| Some(server) != own.server(part).as_ref())?;
+        .filter(|server| Some(server) != node.server(part).as_ref())?;
     let url: String = format!("{}/livez", server.value.trim_end_matches('/'));
-    let failure: Failure = own
+    let failure: Failure = node
         .request(&url)?
         .err()
         .filter(|failure| matches!(failure, Failure::NoAnswer(_)))?;
     Some(Symptom::new(Link::Access, part, State::CutOff, "does not reach its server").at(&url, &failure))
 }
 
-fn frozen(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    let process = own.process(part).filter(|process| process.is_frozen)?;
+fn frozen(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    let process = node.process(part).filter(|process| process.is_frozen)?;
     Some(Symptom::new(link, part, State::Frozen(process.id), "does not answer"))
 }
 
 /// A request would start a stopped Docker, so all units have to run.
-fn runtime(own: &Reading, units: &[Part]) -> Option<Symptom> {
-    units.iter().try_for_each(|part| own.process(*part).map(drop))?;
+fn runtime(node: &Reading, units: &[Part]) -> Option<Symptom> {
+    units.iter().try_for_each(|part| node.process(*part).map(drop))?;
     let part: Part = *units.last()?;
     let answer = match part.name() {
-        "docker" => own.outcome("docker", "")?,
-        _ => own.outcome("runtime", own.socket().filter(|socket| !socket.is_empty())?)?,
+        "docker" => node.outcome("docker", "")?,
+        _ => node.outcome("runtime", node.socket().filter(|socket| !socket.is_empty())?)?,
     };
     let said: &str = answer.text.lines().next().unwrap_or_default();
-    let predicate: &str = match own.is_bundle(part) {
+    let predicate: &str = match node.is_bundle(part) {
         true => "runs, but its containerd does not answer",
         false => "does not answer the kubelet",
     };
     (answer.code != 0).then(|| Symptom::new(Link::Runtime, part, State::Silent, predicate).saying(said))
 }
 
-fn health(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    own.process(part)?;
-    own.probes(part).iter().find_map(|url| {
-        let failure: Failure = own.request(url)?.err()?;
+fn health(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    node.process(part)?;
+    node.probes(part).iter().find_map(|url| {
+        let failure: Failure = node.request(url)?.err()?;
         Some(Symptom::new(link, part, State::Silent, "runs, but is not healthy").at(url, &failure))
     })
 }
 
-fn static_pod(own: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    own.ask("processes", "")?;
-    match own.process(part) {
+fn static_pod(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
+    node.ask("processes", "")?;
+    match node.process(part) {
         None => Some(Symptom::new(link, part, State::Down, "does not run")),
-        Some(_) => frozen(own, link, part).or_else(|| health(own, link, part)),
+        Some(_) => frozen(node, link, part).or_else(|| health(node, link, part)),
     }
 }
 
-fn access(own: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom> {
+fn access(node: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom> {
     let symptom = |state: State, predicate: &str| Symptom::new(link, part, state, predicate);
-    let kubeconfig: String = own.kubeconfig(part)?;
-    if own.file(&kubeconfig)?.is_empty() {
+    let kubeconfig: String = node.kubeconfig(part)?;
+    if node.file(&kubeconfig)?.is_empty() {
         return Some(symptom(State::Rejected, "cannot log in to the API server"));
     }
     // The requests of this diagnosis use no proxy, so they say nothing about one.
-    if super::causes::network::proxy_of(own, part).is_some() {
+    if super::causes::network::proxy_of(node, part).is_some() {
         return None;
     }
-    if let Some(url) = own.server(part).map(|server| format!("{}/livez", server.value)) {
-        own.ask("url", &url)?;
+    if let Some(url) = node.server(part).map(|server| format!("{}/livez", server.value)) {
+        node.ask("url", &url)?;
         // A relay also knows the other servers, so the chosen one matters only if the relay fails.
-        if let Some(Err(_)) = own.request(&url)
-            && let Some(symptom) = unreached_upstream(own, part)
+        if let Some(Err(_)) = node.request(&url)
+            && let Some(symptom) = unreached_upstream(node, part)
         {
             return Some(symptom);
         }
-        if let Some(Err(failure @ Failure::NoAnswer(_))) = own.request(&url) {
+        if let Some(Err(failure @ Failure::NoAnswer(_))) = node.request(&url) {
             return Some(symptom(State::CutOff, "does not reach the API server").at(&url, &failure));
         }
     }
     // Each start of kubectl is expensive, and a Lease that is read anyway also shows the login.
-    let needs_lease: bool = part == own.kubelet() || view.depth == Depth::Proofs;
+    let needs_lease: bool = part == node.kubelet() || view.depth == Depth::Proofs;
     if needs_lease
-        && own
-            .outcome("api", &format!("{} {kubeconfig}", lease_path(own, part)?))?
+        && node
+            .outcome("api", &format!("{} {kubeconfig}", lease_path(node, part)?))?
             .code
             == 0
     {
         return None;
     }
-    let login = own
+    let login = node
         .outcome("api", &format!("/api {kubeconfig}"))
         .filter(|login| login.code != 0)?;
     let failed: Symptom = match login.is_timeout() {
@@ -341,26 +341,26 @@ fn node(own: &Reading, view: &View) -> Option<Symptom> {
 }
 
 /// Such a node is Ready and starts pods, which no other node reaches.
-fn ignored_cni(own: &Reading) -> Option<Symptom> {
-    own.socket().filter(|socket| *socket == upkeep::machine::DOCKERSHIM)?;
-    own.folder("/etc/cni/net.d").next()?;
-    let arguments: &str = own.ask("arguments", &own.process(KUBELET)?.id.to_string())?;
+fn ignored_cni(node: &Reading) -> Option<Symptom> {
+    node.socket().filter(|socket| *socket == upkeep::machine::DOCKERSHIM)?;
+    node.folder("/etc/cni/net.d").next()?;
+    let arguments: &str = node.ask("arguments", &node.process(KUBELET)?.id.to_string())?;
     let predicate: &str = "runs without --network-plugin=cni, and so puts new pods on the bridge of Docker";
     (arguments.contains("--kubeconfig") && !arguments.contains("--network-plugin"))
         .then(|| Symptom::new(Link::PodNetwork, KUBELET, State::IgnoresCni, predicate))
 }
 
 /// Such a node is Ready and starts pods, which end after some minutes.
-fn other_cgroups(own: &Reading) -> Option<Symptom> {
+fn other_cgroups(node: &Reading) -> Option<Symptom> {
     let predicate: &str = "cannot keep pods running";
-    cgroups::drivers_differ(own)
+    cgroups::drivers_differ(node)
         .then(|| Symptom::new(Link::Runtime, cgroups::CONTAINERD, State::OtherCgroups, predicate))
 }
 
 /// A test pod is the better evidence, because the pod of a tenant can fail for its own reasons.
-fn pod_failure(own: &Reading, view: &View) -> Option<String> {
+fn pod_failure(node: &Reading, view: &View) -> Option<String> {
     match &view.pod_failure {
-        None if !view.tests_pod => logs::failed_sandbox(own, pending_since(own)?),
+        None if !view.tests_pod => logs::failed_sandbox(node, pending_since(node)?),
         failure => failure.clone(),
     }
 }
@@ -370,9 +370,9 @@ fn new_pod(runtime: Part, failure: &str) -> Option<Symptom> {
 }
 
 /// A firewall usually lets the node reach itself.
-fn from_outside(own: &Reading, server: &str) -> Option<Symptom> {
-    super::system::authority(server).filter(|(host, _)| host != "localhost" && own.is_own(host))?;
-    own.process(API_SERVER)?;
+fn from_outside(node: &Reading, server: &str) -> Option<Symptom> {
+    super::system::authority(server).filter(|(host, _)| host != "localhost" && node.is_own(host))?;
+    node.process(API_SERVER)?;
     let symptom = Symptom::new(
         Link::Access,
         API_SERVER,

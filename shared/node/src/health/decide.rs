@@ -83,13 +83,13 @@ pub struct Diagnosis {
 
 impl Diagnosis {
     /// `others` are for comparisons.
-    pub fn of(own: &Reading, others: &[Reading], view: &View) -> Self {
-        let is_kubeadm: bool = own.has(KUBEADM.certificates);
-        if !own
-            .unit(own.kubelet().name())
+    pub fn of(node: &Reading, others: &[Reading], view: &View) -> Self {
+        let is_kubeadm: bool = node.has(KUBEADM.certificates);
+        if !node
+            .unit(node.kubelet().name())
             .is_some_and(|unit| unit.exists() || is_kubeadm)
         {
-            let why: &str = match own.has_missed("unit") {
+            let why: &str = match node.has_missed("unit") {
                 true => "systemctl is missing there, or has failed",
                 false => "systemd has no unit kubelet, k3s or k3s-agent there, and other installers are not examined",
             };
@@ -98,13 +98,13 @@ impl Diagnosis {
                 ..Self::default()
             };
         }
-        if own.is_on("disable-agent") && chain::unit(own, own.kubelet()).is_none() {
+        if node.is_on("disable-agent") && chain::unit(node, node.kubelet()).is_none() {
             return Self {
                 unread: Some("it is a server without a kubelet"),
                 ..Self::default()
             };
         }
-        let units: Vec<Part> = [own.runtimes(), vec![own.kubelet()]].concat();
+        let units: Vec<Part> = [node.runtimes(), vec![node.kubelet()]].concat();
         let names = |applies: &dyn Fn(Part) -> bool| -> Vec<String> {
             units
                 .iter()
@@ -112,45 +112,45 @@ impl Diagnosis {
                 .map(|part| part.name().to_owned())
                 .collect()
         };
-        let fault: Option<Fault> = chain::first(own, view)
-            .map(|symptom| explain(&Case::new(own, others, &symptom).with_pruning(&view.pruning), view))
+        let fault: Option<Fault> = chain::first(node, view)
+            .map(|symptom| explain(&Case::new(node, others, &symptom).with_pruning(&view.pruning), view))
             .filter(is_on_node);
-        let (fault, api_server): (Option<Fault>, Serving) = match proofs::applies(own, view) {
-            true => (proofs::first(own, view, fault), proofs::serving(own)),
+        let (fault, api_server): (Option<Fault>, Serving) = match proofs::applies(node, view) {
+            true => (proofs::first(node, view, fault), proofs::serving(node)),
             false => (fault, Serving::Unread),
         };
         let is_whole: bool = view.depth != Depth::Units;
-        let fault: Option<Fault> = fault.or_else(|| is_whole.then(|| super::relapse::unproven(own))?);
-        let etcd: Option<Part> = own.etcd_unit();
+        let fault: Option<Fault> = fault.or_else(|| is_whole.then(|| super::relapse::unproven(node))?);
+        let etcd: Option<Part> = node.etcd_unit();
         let disabled_etcd = etcd
-            .filter(|part| is_disabled(own, *part))
+            .filter(|part| is_disabled(node, *part))
             .map(|part| part.name().to_owned());
         let mut remarks: Vec<String> = Vec::new();
         if is_whole {
-            remarks.extend(notes::serving_certificate(own));
-            remarks.extend(notes::clock(own).filter(|_| fault.as_ref().is_none_or(|fault| fault.id != "clock")));
-            remarks.extend(notes::second_manifests(own).filter(|_| fault.is_none()));
+            remarks.extend(notes::serving_certificate(node));
+            remarks.extend(notes::clock(node).filter(|_| fault.as_ref().is_none_or(|fault| fault.id != "clock")));
+            remarks.extend(notes::second_manifests(node).filter(|_| fault.is_none()));
         }
         Self {
             unread: if fault.is_none() && is_whole {
-                unread(own, view)
+                unread(node, view)
             } else {
                 None
             },
             fault,
             stopped: names(&|part| {
-                chain::unit(own, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
+                chain::unit(node, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
             }),
-            disabled: names(&|part| is_disabled(own, part))
+            disabled: names(&|part| is_disabled(node, part))
                 .into_iter()
                 .chain(disabled_etcd)
                 .collect(),
-            swap: own.swap(),
-            pace: own.pace,
+            swap: node.swap(),
+            pace: node.pace,
             serving: api_server,
-            has_etcd: own.has(&ETCD.manifest()) || etcd.is_some() || own.has_embedded_etcd(),
-            runs_etcd: own.process(ETCD).is_some(),
-            notes: remarks.into_iter().chain(notes::unread_parts(own)).collect(),
+            has_etcd: node.has(&ETCD.manifest()) || etcd.is_some() || node.has_embedded_etcd(),
+            runs_etcd: node.process(ETCD).is_some(),
+            notes: remarks.into_iter().chain(notes::unread_parts(node)).collect(),
         }
     }
 }
@@ -160,35 +160,35 @@ fn is_on_node(fault: &Fault) -> bool {
     fault.link != Link::Access || fault.component != API_SERVER.name() || fault.needs_user()
 }
 
-fn unread(own: &Reading, view: &View) -> Option<&'static str> {
-    let lacks = |tool: &str| own.ask("program", tool) == Some("");
+fn unread(node: &Reading, view: &View) -> Option<&'static str> {
+    let lacks = |tool: &str| node.ask("program", tool) == Some("");
     // A new pod proves all links of a worker.
-    let has_other_proof: bool = view.tests_pod && !own.is_control_plane();
+    let has_other_proof: bool = view.tests_pod && !node.is_control_plane();
     if !has_other_proof && lacks("curl") {
         return Some("it lacks curl, which tests its probes");
     }
-    if !has_other_proof && own.has_missed("api") {
+    if !has_other_proof && node.has_missed("api") {
         return Some("it lacks kubectl, and curl cannot test its login");
     }
-    node_object(own, view)
+    node_object(node, view)
         .is_none()
         .then_some("its Node is deleted, or cannot be read")
 }
 
 /// A socket or another service can start a runtime.
-fn is_disabled(own: &Reading, part: Part) -> bool {
-    let Some(unit) = own.unit(part.name()) else {
+fn is_disabled(node: &Reading, part: Part) -> bool {
+    let Some(unit) = node.unit(part.name()) else {
         return false;
     };
     let starts_otherwise = || {
         ["WantedBy", "RequiredBy", "BoundBy"]
             .iter()
             .any(|key| unit.get(key).contains(".service"))
-            || own
+            || node
                 .unit(&format!("{}.socket", part.name()))
                 .is_some_and(|socket| socket.get("UnitFileState") == "enabled")
     };
-    unit.get("UnitFileState") == "disabled" && (part == own.kubelet() || !starts_otherwise())
+    unit.get("UnitFileState") == "disabled" && (part == node.kubelet() || !starts_otherwise())
 }
 
 fn explain(case: &Case<'_>, view: &View) -> Fault {
@@ -219,7 +219,7 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         evidence,
         leads: differences
             .iter()
-            .filter(|one| one.is_slip())
+            .filter(|one| one.is_typo())
             .take(1)
             .map(Difference::text)
             .collect(),
@@ -227,7 +227,7 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         outlook: Outlook::Lasts,
         repair,
         ends_with_join,
-        ..Fault::unexplained(case.own, cause.link.unwrap_or(*link), case.part, text)
+        ..Fault::unexplained(case.node, cause.link.unwrap_or(*link), case.part, text)
     }
 }
 
@@ -256,14 +256,14 @@ fn unexplained(case: &Case<'_>, view: &View) -> Fault {
         outlook,
         repair: restart(case, view, outlook),
         ends_with_join: *link > Link::Kubelet,
-        ..Fault::unexplained(case.own, *link, case.part, text)
+        ..Fault::unexplained(case.node, *link, case.part, text)
     }
 }
 
 fn next_step(case: &Case<'_>) -> String {
     let guess = case.differences().first();
     match (case.symptom.link, guess) {
-        (_, Some(guess)) if guess.is_slip() || case.symptom.state == State::IgnoresCni => {
+        (_, Some(guess)) if guess.is_typo() || case.symptom.state == State::IgnoresCni => {
             format!("if the first guess is right, {}", align(case, guess))
         }
         (Link::PodNetwork, _) => format!("for the pod network: {}", plugin("kubectl cni-purge doctor", &[])),
@@ -275,39 +275,39 @@ fn next_step(case: &Case<'_>) -> String {
                 plugin("kubectl etcd-status", &[])
             )
         }
-        _ => log_hint(case.own, case.part),
+        _ => log_hint(case.node, case.part),
     }
 }
 
-pub(super) fn has_new_process(own: &Reading) -> bool {
-    let mut parts = own
+pub(super) fn has_new_process(node: &Reading) -> bool {
+    let mut parts = node
         .runtimes()
         .into_iter()
-        .chain([own.kubelet()])
-        .chain(own.static_pods());
-    parts.any(|part| is_new_process(own, part))
+        .chain([node.kubelet()])
+        .chain(node.static_pods());
+    parts.any(|part| is_new_process(node, part))
 }
 
-fn is_new_process(own: &Reading, part: Part) -> bool {
-    own.process(part).is_some_and(|process| process.age < SETTLING)
+fn is_new_process(node: &Reading, part: Part) -> bool {
+    node.process(part).is_some_and(|process| process.age < SETTLING)
 }
 
 /// A part exits while one that it needs is still starting, as the kubelet does at a boot.
-fn can_have_started_too_early(own: &Reading, part: Part) -> bool {
+fn can_have_started_too_early(node: &Reading, part: Part) -> bool {
     if part.is_pod() {
-        return has_new_process(own);
+        return has_new_process(node);
     }
-    let mut earlier = own.runtimes().into_iter().take_while(|runtime| *runtime != part);
-    earlier.any(|runtime| is_new_process(own, runtime))
+    let mut earlier = node.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    earlier.any(|runtime| is_new_process(node, runtime))
 }
 
 fn outlook(case: &Case<'_>) -> Outlook {
-    let own: &Reading = case.own;
-    let is_new = |time: i64| own.is_recent(time, SETTLING);
+    let node: &Reading = case.node;
+    let is_new = |time: i64| node.is_recent(time, SETTLING);
     let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
-    if has_exited && !can_have_started_too_early(own, case.part) {
+    if has_exited && !can_have_started_too_early(node, case.part) {
         Outlook::Crashes
-    } else if has_new_process(own) || is_new(logs::last_change(own, case.part)) {
+    } else if has_new_process(node) || is_new(logs::last_change(node, case.part)) {
         Outlook::Settles
     } else {
         Outlook::Open
@@ -316,7 +316,7 @@ fn outlook(case: &Case<'_>) -> Outlook {
 
 /// A restart helps against a pause before the next try, and against a program that hangs. No log decides it.
 fn restart(case: &Case<'_>, view: &View, outlook: Outlook) -> Option<Repair> {
-    let own: &Reading = case.own;
+    let own: &Reading = case.node;
     let is_ready = || {
         node_object(own, view)
             .is_some_and(|node| condition(&node, "Ready").is_some_and(|ready| ready["status"] == "True"))

@@ -106,7 +106,7 @@ pub struct Fault {
 }
 
 impl Fault {
-    pub(super) fn unexplained(own: &Reading, link: Link, part: Part, summary: &str) -> Self {
+    pub(super) fn unexplained(node: &Reading, link: Link, part: Part, summary: &str) -> Self {
         Self {
             link,
             component: part.name(),
@@ -119,7 +119,7 @@ impl Fault {
             outlook: Outlook::Open,
             repair: None,
             ends_with_join: false,
-            is_of_control_plane: own.is_control_plane(),
+            is_of_control_plane: node.is_control_plane(),
         }
     }
 

@@ -1,4 +1,6 @@
-//! What differs from a working node or from kubeadm's configuration, and what has changed. A lead is no cause.
+//! Leads: what differs from a working node or from the configuration of kubeadm, and what has changed last.
+//!
+//! A lead is no cause. It is shown when no rule explains a fault, so that the user knows where to look.
 
 use std::{cmp::Reverse, time::Duration};
 
@@ -8,7 +10,7 @@ use super::{
     Link, Reading,
     case::Case,
     parts::{API_SERVER, CA, CONFIG, CONTROLLERS, ETCD, Part},
-    settings::{HIDDEN, Setting, is_slip, parse},
+    settings::{HIDDEN, Setting, is_typo, parse},
     stored::{Stored, needed_resolver},
     system::authority,
 };
@@ -16,7 +18,7 @@ use super::{
 /// In seconds: kubeadm writes all its files within this time.
 const SETUP: i64 = 30;
 /// Beginnings of keys whose values belong to one node.
-const OWN: [&str; 8] = [
+const NODE_SPECIFIC: [&str; 8] = [
     "cluster-init",
     "node-label",
     "node-name",
@@ -29,32 +31,36 @@ const OWN: [&str; 8] = [
 /// Without an apostrophe: in a hint, single quotes mark the command.
 const DEFAULTS: &str = "the default of kubeadm";
 
-/// At least one of the two settings exists.
+/// A setting in which a file differs from its reference. At least one of the two sides has it.
 #[derive(Debug, Clone)]
 pub struct Difference {
     pub(super) file: String,
     /// What the file has.
-    pub own: Option<Setting>,
+    pub actual: Option<Setting>,
     /// What the reference has.
     pub usual: Option<Setting>,
-    /// `node w2`.
+    /// The name of the reference, such as `node w2`.
     pub source: String,
 }
 
 impl Difference {
-    pub(super) fn is_slip(&self) -> bool {
-        self.own
-            .iter()
-            .zip(&self.usual)
-            .any(|(own, usual)| is_slip(&own.text, &usual.text))
+    pub(super) fn is_typo(&self) -> bool {
+        match (&self.actual, &self.usual) {
+            (Some(actual), Some(usual)) => is_typo(&actual.text, &usual.text),
+            _ => false,
+        }
+    }
+
+    fn settings(&self) -> Vec<&Setting> {
+        self.actual.iter().chain(&self.usual).collect()
     }
 
     /// Both settings, as a sentence.
     pub fn text(&self) -> String {
         let Self { file, source, .. } = self;
-        match (&self.own, &self.usual) {
-            (Some(own), Some(usual)) => format!("{own}; {source} has {:.120}", usual.text),
-            (Some(own), None) => format!("{own}; {source} lacks that"),
+        match (&self.actual, &self.usual) {
+            (Some(actual), Some(usual)) => format!("{actual}; {source} has {:.120}", usual.text),
+            (Some(actual), None) => format!("{actual}; {source} lacks that"),
             (None, usual) => format!(
                 "{file} lacks {:.120}; {source} has it",
                 usual.as_ref().map_or("", |usual| &usual.text)
@@ -63,25 +69,28 @@ impl Difference {
     }
 }
 
-/// Where a file is compared with, and the content there as this node would have it.
+/// The name of what a file is compared with, and its content as this node would have it. The best reference is a working
+/// node, then the configuration in the cluster, then the default of kubeadm. `None` if there is none to read.
 fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     if let Some(peer) = case.peer() {
         let translate = |line: &str| {
             // All nodes can use the API server on that one.
             if line.contains("server: ") && !case.part.is_pod() {
                 return line.to_owned();
             }
-            translated(line, peer, own)
+            translated(line, peer, node)
         };
         let lines: Vec<String> = peer.file(file)?.lines().map(translate).collect();
-        return Some((format!("node {}", peer.node), lines.join("\n")));
+        return Some((format!("node {}", peer.name), lines.join("\n")));
     }
     if file == CONFIG {
-        return Stored::read(own).map(|stored| (format!("the ConfigMap {}", stored.name), stored.on_node()));
+        return Stored::read(node).map(|stored| (format!("the ConfigMap {}", stored.name), stored.on_node()));
     }
-    (file == case.part.manifest()).then_some(())?;
-    let text: &str = own.ask("default", &format!("{} {}", case.part.name(), own.main_address()))?;
+    if file != case.part.manifest() {
+        return None;
+    }
+    let text: &str = node.ask("default", &format!("{} {}", case.part.name(), node.main_address()))?;
     (!text.is_empty()).then(|| (DEFAULTS.to_owned(), text.to_owned()))
 }
 
@@ -89,8 +98,8 @@ fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
 pub(super) fn translated(text: &str, from: &Reading, to: &Reading) -> String {
     replace_word(
         &replace_word(text, &from.main_address(), &to.main_address()),
-        &from.node,
-        &to.node,
+        &from.name,
+        &to.name,
     )
 }
 
@@ -105,156 +114,178 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
     words.collect()
 }
 
+/// The differences in all files of the broken part. Those of the file that has changed last come first.
 pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     // Each member is unhealthy while etcd has no quorum.
-    if case.symptom.link == Link::Etcd && case.symptom.part == case.own.holder(ETCD) && !case.is_down() {
+    if case.symptom.link == Link::Etcd && case.symptom.part == case.node.holder(ETCD) && !case.is_down() {
         return Vec::new();
     }
-    let mut files: Vec<String> = case.own.files(case.part);
+    let mut files: Vec<String> = case.node.files(case.part);
     files.extend(
         case.peer()
             .into_iter()
             .flat_map(|peer| peer.files(case.part))
-            .filter(|file| !case.own.has(file)),
+            .filter(|file| !case.node.has(file)),
     );
     files.sort();
     files.dedup();
     let mut all: Vec<Difference> = Vec::new();
     for file in files {
-        let (Some(content), Some((source, usual))) = (case.own.file(&file), reference(case, &file)) else {
+        let (Some(content), Some((source, usual))) = (case.node.file(&file), reference(case, &file)) else {
             continue;
         };
-        let mut found: Vec<Difference> = compare(&file, content, &usual, &source);
-        // kubeadm init and join name the entries of a kubeconfig differently, and a site chooses its networks and images.
-        let is_kubeconfig: bool = case.own.kubeconfig(case.part).as_ref() == Some(&file);
-        let is_choice = |own: &Setting| {
-            ["cidr", "range", "cluster-name", "allocate-node"]
-                .iter()
-                .any(|part| own.key.contains(part))
-        };
-        found.retain(|one| match &one.own {
-            Some(own) if is_kubeconfig && is_own_api_server(case.own, own) => false,
-            own if is_kubeconfig => one.is_slip() || own.as_ref().is_some_and(|own| own.key == "server"),
-            _ if fits_resolver(case.own, one) || is_of_first_server(case, one) => false,
-            Some(own) if source == DEFAULTS => !is_choice(own) && (own.key != "image" || one.is_slip()),
-            // kubeadm fills it in on each node.
-            Some(own) if own.key == "containerRuntimeEndpoint" => case.peer().is_some(),
-            _ => true,
-        });
-        all.extend(found);
+        let found: Vec<Difference> = compare(&file, content, &usual, &source);
+        all.extend(found.into_iter().filter(|difference| !is_harmless(case, difference)));
     }
     // The deletion of a file changes its folder. A file that only the other node has ever had does not.
     let changed = |file: &str| {
-        case.own
+        case.node
             .changed(file)
-            .or_else(|| case.own.changed(file.rsplit_once('/')?.0))
+            .or_else(|| case.node.changed(file.rsplit_once('/')?.0))
     };
-    all.sort_by_cached_key(|one| Reverse((changed(&one.file).unwrap_or(i64::MAX), one.is_slip(), one.own.is_some())));
+    all.sort_by_cached_key(|one| {
+        Reverse((
+            changed(&one.file).unwrap_or(i64::MAX),
+            one.is_typo(),
+            one.actual.is_some(),
+        ))
+    });
     all
 }
 
+/// Whether working nodes can have this difference too.
+fn is_harmless(case: &Case<'_>, difference: &Difference) -> bool {
+    if case.node.kubeconfig(case.part).as_ref() == Some(&difference.file) {
+        return is_harmless_in_kubeconfig(case.node, difference);
+    }
+    if fits_resolver(case.node, difference) || is_of_first_server(case, difference) {
+        return true;
+    }
+    let Some(actual) = &difference.actual else {
+        return false;
+    };
+    if difference.source == DEFAULTS {
+        // Each site chooses its networks and images.
+        let is_network: bool = ["cidr", "range", "cluster-name", "allocate-node"]
+            .iter()
+            .any(|word| actual.key.contains(word));
+        return is_network || (actual.key == "image" && !difference.is_typo());
+    }
+    // kubeadm fills it in on each node, so the ConfigMap lacks it.
+    actual.key == "containerRuntimeEndpoint" && case.peer().is_none()
+}
+
+/// `kubeadm init` and `kubeadm join` name the entries differently. So only a typo and the server matter.
+fn is_harmless_in_kubeconfig(node: &Reading, difference: &Difference) -> bool {
+    match &difference.actual {
+        Some(actual) if actual.key == "server" => is_own_api_server(node, actual),
+        _ => !difference.is_typo(),
+    }
+}
+
 /// kubeadm can give the kubelet of a control plane node the API server there, while workers use a load balancer.
-fn is_own_api_server(own: &Reading, setting: &Setting) -> bool {
-    let flag = |key: &str| Some(own.setting(API_SERVER, key)?.value);
+fn is_own_api_server(node: &Reading, setting: &Setting) -> bool {
+    let flag = |key: &str| Some(node.setting(API_SERVER, key)?.value);
     let served = || Some((flag("--advertise-address")?, flag("--secure-port")?.parse().ok()?));
-    setting.key == "server" && authority(&setting.value).is_some_and(|server| Some(server) == served())
+    authority(&setting.value).is_some_and(|server| Some(server) == served())
 }
 
 /// The first server of a bundle joins no other one.
 fn is_of_first_server(case: &Case<'_>, difference: &Difference) -> bool {
-    let settings: Vec<&Setting> = difference.own.iter().chain(&difference.usual).collect();
-    case.own.has_embedded_etcd() && matches!(settings[..], [only] if only.key == "server")
+    case.node.has_embedded_etcd() && matches!(difference.settings()[..], [only] if only.key == "server")
 }
 
 /// Whether only `resolvConf` differs, and the node has the one that it needs. Nodes can have different resolvers.
-fn fits_resolver(own: &Reading, difference: &Difference) -> bool {
-    let is_resolver: bool = difference
-        .own
-        .iter()
-        .chain(&difference.usual)
-        .all(|setting| setting.key == "resolvConf");
-    is_resolver && difference.own.as_ref().map(|setting| setting.value.as_str()) == needed_resolver(own)
+fn fits_resolver(node: &Reading, difference: &Difference) -> bool {
+    let is_resolver: bool = difference.settings().iter().all(|setting| setting.key == "resolvConf");
+    is_resolver && difference.actual.as_ref().map(|setting| setting.value.as_str()) == needed_resolver(node)
 }
 
-/// The settings in which a file differs from a reference. `source` names that.
+/// The settings in which a file differs from a reference. `source` is the name of that reference.
 pub fn compare(file: &str, content: &str, reference: &str, source: &str) -> Vec<Difference> {
-    let [mut own, mut usual] = [content, reference].map(|text| {
-        let mut settings: Vec<Setting> = parse(file, text);
-        settings.retain(|one| {
-            one.value.len() < 200 && one.value != HIDDEN && !OWN.iter().any(|key| one.key.starts_with(key))
-        });
-        settings
-    });
-    let mut take = |own: &Setting, fits: fn(&Setting, &Setting) -> bool| {
-        let fitting = usual.iter().enumerate().filter(|(_, other)| fits(own, other));
-        let (at, _) = fitting.min_by_key(|(_, other)| other.line.abs_diff(own.line))?;
-        Some(usual.remove(at))
-    };
-    own.retain(|one| take(one, |a, b| a.key == b.key && a.value == b.value).is_none());
-    let mut pairs: Vec<(Option<Setting>, Option<Setting>)> = Vec::new();
-    for one in own {
-        let other = take(&one, |a, b| is_slip(&a.text, &b.text)).or_else(|| take(&one, |a, b| a.key == b.key));
-        pairs.push((Some(one), other));
-    }
-    pairs.extend(
-        usual
-            .into_iter()
-            .filter(|one| !one.value.is_empty())
-            .map(|one| (None, Some(one))),
-    );
-    let difference = |(own, usual): (Option<Setting>, Option<Setting>)| Difference {
+    let difference = |actual: Option<Setting>, usual: Option<Setting>| Difference {
         file: file.to_owned(),
-        own,
+        actual,
         usual,
         source: source.to_owned(),
     };
-    pairs.into_iter().map(difference).collect()
+    let mut unpaired: Vec<Setting> = comparable(file, reference);
+    let mut changed: Vec<Setting> = comparable(file, content);
+    changed
+        .retain(|setting| take_nearest(&mut unpaired, setting, |a, b| a.key == b.key && a.value == b.value).is_none());
+    let mut found: Vec<Difference> = Vec::new();
+    for setting in changed {
+        let usual: Option<Setting> = take_nearest(&mut unpaired, &setting, |a, b| is_typo(&a.text, &b.text))
+            .or_else(|| take_nearest(&mut unpaired, &setting, |a, b| a.key == b.key));
+        found.push(difference(Some(setting), usual));
+    }
+    let missing = unpaired.into_iter().filter(|setting| !setting.value.is_empty());
+    found.extend(missing.map(|setting| difference(None, Some(setting))));
+    found
+}
+
+/// The settings of a file, without certificates, secrets, and what each node has to set differently.
+fn comparable(file: &str, content: &str) -> Vec<Setting> {
+    let mut settings: Vec<Setting> = parse(file, content);
+    settings.retain(|setting| {
+        let is_specific: bool = NODE_SPECIFIC.iter().any(|key| setting.key.starts_with(key));
+        setting.value.len() < 200 && setting.value != HIDDEN && !is_specific
+    });
+    settings
+}
+
+/// Removes the counterpart of a setting from a list. Of several that fit, it is the one in the nearest line.
+fn take_nearest(list: &mut Vec<Setting>, setting: &Setting, fits: fn(&Setting, &Setting) -> bool) -> Option<Setting> {
+    let fitting = list.iter().enumerate().filter(|(_, other)| fits(setting, other));
+    let (at, _) = fitting.min_by_key(|(_, other)| other.line.abs_diff(setting.line))?;
+    Some(list.remove(at))
 }
 
 /// When a file or the program of a part has last changed, and which one. What kubeadm has written does not count.
-fn latest_file(own: &Reading, part: Part) -> Option<(i64, String)> {
-    let program: Option<String> = own.setting(part, "ExecStart").map(|start| start.value);
-    let files = own.files(part).into_iter().chain(program);
-    let (time, file) = files.filter_map(|file| Some((own.changed(&file)?, file))).max()?;
-    let first: &str = own.bundled().map_or(CA, |_| Bundle::NODE_PASSWORD);
-    (time > own.changed(first)? + SETUP).then_some((time, file))
+fn latest_file(node: &Reading, part: Part) -> Option<(i64, String)> {
+    let program: Option<String> = node.setting(part, "ExecStart").map(|start| start.value);
+    let files = node.files(part).into_iter().chain(program);
+    let (time, file) = files.filter_map(|file| Some((node.changed(&file)?, file))).max()?;
+    let first: &str = node.bundled().map_or(CA, |_| Bundle::NODE_PASSWORD);
+    (time > node.changed(first)? + SETUP).then_some((time, file))
 }
 
-/// A wrong setting of the kubelet or the runtime can first show in another part, and one of the API server in its clients.
+/// The part whose files have changed last, among those that can cause this symptom. A wrong setting of the kubelet or the
+/// runtime can first show in another part, and one of the API server in its clients.
 pub(super) fn changed_last(case: &Case<'_>) -> Part {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     // A node that lacks only its pod network has working servers.
     let is_of_client: bool = case.symptom.link > Link::Etcd && case.symptom.link != Link::PodNetwork;
-    let servers = own
+    let servers = node
         .static_pods()
         .into_iter()
         .filter(|part| !CONTROLLERS.contains(part) && is_of_client);
-    let parts = own
+    let parts = node
         .runtimes()
         .into_iter()
-        .chain([own.kubelet()])
+        .chain([node.kubelet()])
         .chain(servers)
         .chain([case.part]);
-    parts.max_by_key(|part| latest_file(own, *part)).unwrap_or(case.part)
+    parts.max_by_key(|part| latest_file(node, *part)).unwrap_or(case.part)
 }
 
 pub(super) fn latest_change(case: &Case<'_>) -> Option<String> {
-    let (time, file) = latest_file(case.own, case.part)?;
-    let age = Duration::from_secs(case.own.now().abs_diff(time));
+    let (time, file) = latest_file(case.node, case.part)?;
+    let age = Duration::from_secs(case.node.now().abs_diff(time));
     Some(format!("{file} has changed {} ago", human_duration(age)))
 }
 
 pub(super) fn other_version(case: &Case<'_>) -> Option<String> {
     let Part::Unit(name) = case.part else { return None };
     let peer: &Reading = case.peer()?;
-    let [own, usual] = [case.own, peer].map(|node| {
-        let program: &str = Bundle::of_unit(name).map_or(name, |bundle| bundle.program);
-        let mut words = node.ask("version", program)?.split([' ', ',', '\n']);
-        words.find(|word| word.trim_start_matches('v').starts_with(|c: char| c.is_ascii_digit()))
-    });
-    let (own, usual) = own.zip(usual).filter(|(own, usual)| own != usual)?;
-    Some(format!(
-        "{} has version {own}; node {} has {usual}",
-        case.part, peer.node
-    ))
+    let program: &str = Bundle::of_unit(name).map_or(name, |bundle| bundle.program);
+    // Both are asked for before either is needed, so that one round answers both.
+    let (actual, usual) = (version(case.node, program), version(peer, program));
+    let (actual, usual) = (actual?, usual?);
+    (actual != usual).then(|| format!("{} has version {actual}; node {} has {usual}", case.part, peer.name))
+}
+
+fn version<'a>(node: &'a Reading, program: &str) -> Option<&'a str> {
+    let mut words = node.ask("version", program)?.split([' ', ',', '\n']);
+    words.find(|word| word.trim_start_matches('v').starts_with(|c: char| c.is_ascii_digit()))
 }

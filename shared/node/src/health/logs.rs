@@ -41,28 +41,28 @@ const ENDINGS: [&str; 3] = ["level=fatal", "Shutdown request received", "panic: 
 const BESIDE_THE_POINT: [&str; 3] = [" pod=", "Sending HTTP/", "modprobe: "];
 
 /// When a file of a part has last changed, or a unit before it has started.
-pub(super) fn last_change(own: &Reading, part: Part) -> i64 {
-    let named = inputs(own, part).into_iter().map(|input| input.path);
-    let files = own
+pub(super) fn last_change(node: &Reading, part: Part) -> i64 {
+    let named = inputs(node, part).into_iter().map(|input| input.path);
+    let files = node
         .files(part)
         .into_iter()
         .chain(named)
-        .filter_map(|file| own.changed(&file));
-    let earlier = own.runtimes().into_iter().take_while(|runtime| *runtime != part);
-    let starts = earlier.filter_map(|runtime| own.unit(runtime.name())?.started());
+        .filter_map(|file| node.changed(&file));
+    let earlier = node.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    let starts = earlier.filter_map(|runtime| node.unit(runtime.name())?.started());
     files
         .chain(starts)
-        .filter(|time| *time <= own.now() + RECENT)
+        .filter(|time| *time <= node.now() + RECENT)
         .max()
         .unwrap_or_default()
 }
 
-pub(super) fn last_start(own: &Reading, part: Part) -> Option<i64> {
+pub(super) fn last_start(node: &Reading, part: Part) -> Option<i64> {
     match part {
-        Part::Unit(name) if is_at_start_limit(own, name) => own.unit(name)?.executed(),
-        Part::Unit(name) => own.unit(name)?.started(),
+        Part::Unit(name) if is_at_start_limit(node, name) => node.unit(name)?.executed(),
+        Part::Unit(name) => node.unit(name)?.started(),
         Part::Pod(name) => Some(
-            entry(own.ask("log", name)?.lines().nth(1)?)
+            entry(node.ask("log", name)?.lines().nth(1)?)
                 .0
                 .parse::<Timestamp>()
                 .ok()?
@@ -72,61 +72,69 @@ pub(super) fn last_start(own: &Reading, part: Part) -> Option<i64> {
 }
 
 /// systemd has refused the last try, because too many have failed. So the error is that of the try before it.
-fn is_at_start_limit(own: &Reading, name: &str) -> bool {
-    let tried: Option<i64> = own.unit(name).filter(|unit| unit.has_failed()).and_then(Unit::started);
-    let text: Option<&str> = tried.and_then(|since| own.ask("journal", &format!("{name} {since}")));
+fn is_at_start_limit(node: &Reading, name: &str) -> bool {
+    let tried: Option<i64> = node.unit(name).filter(|unit| unit.has_failed()).and_then(Unit::started);
+    let text: Option<&str> = tried.and_then(|since| node.ask("journal", &format!("{name} {since}")));
     text.and_then(|text| text.rsplit_once(START_LIMIT))
         .is_some_and(|(_, rest)| !rest.contains("\nStart"))
 }
 
 /// When the log of a static pod has ended.
-pub(super) fn last_output(own: &Reading, part: Part) -> Option<i64> {
-    seconds(own.ask("log", part.name())?.lines().next()?)
+pub(super) fn last_output(node: &Reading, part: Part) -> Option<i64> {
+    seconds(node.ask("log", part.name())?.lines().next()?)
 }
 
 /// The oldest first.
-pub(super) fn errors(own: &Reading, part: Part) -> Vec<String> {
-    let changed: i64 = last_change(own, part);
-    if own.is_bundle(part) {
-        return of_bundle(own, part, changed);
+pub(super) fn errors(node: &Reading, part: Part) -> Vec<String> {
+    let changed: i64 = last_change(node, part);
+    if node.is_bundle(part) {
+        return of_bundle(node, part, changed);
     }
-    let runs: bool = own.process(part).is_some();
-    let started: Option<i64> = last_start(own, part).filter(|started| runs || *started >= changed);
-    let since: Option<i64> = started.map(|started| if runs { started.max(own.now() - RECENT) } else { started });
+    let runs: bool = node.process(part).is_some();
+    let started: Option<i64> = last_start(node, part).filter(|started| runs || *started >= changed);
+    let since: Option<i64> = started.map(|started| {
+        if runs {
+            started.max(node.now() - RECENT)
+        } else {
+            started
+        }
+    });
     let mut lines: Vec<String> = match (part, since) {
         (_, None) => Vec::new(),
         // Tenants choose the text of errors about their pods.
-        (Part::Unit(name), Some(since)) => journal(own, name, since)
+        (Part::Unit(name), Some(since)) => journal(node, name, since)
             .filter(|line| !line.contains(" pod="))
             .collect(),
-        (Part::Pod(name), Some(since)) => of_container(own.ask("log", name).unwrap_or_default(), since),
+        (Part::Pod(name), Some(since)) => of_container(node.ask("log", name).unwrap_or_default(), since),
     };
     if part.is_pod() && !runs {
-        lines.extend(of_kubelet(own, part, changed.max(started.unwrap_or_default())));
+        lines.extend(of_kubelet(node, part, changed.max(started.unwrap_or_default())));
     }
     lines.dedup();
     lines
 }
 
 /// All parts share one journal, and fail when the first one ends the process. So the error that has ended it comes last.
-fn of_bundle(own: &Reading, part: Part, changed: i64) -> Vec<String> {
-    let Some(started) = last_start(own, part) else {
+fn of_bundle(node: &Reading, part: Part, changed: i64) -> Vec<String> {
+    let Some(started) = last_start(node, part) else {
         return Vec::new();
     };
-    let mut lines: Vec<String> = match own.process(part) {
+    let mut lines: Vec<String> = match node.process(part) {
         // This try has not yet come to its error.
-        Some(_) if is_in_loop(own, part) => {
+        Some(_) if is_in_loop(node, part) => {
             let question: String = format!("{} {}", part.name(), changed.max(started - RECENT));
-            errors_in(own.ask("journal", &question).unwrap_or_default()).collect()
+            errors_in(node.ask("journal", &question).unwrap_or_default()).collect()
         }
-        Some(_) => journal(own, part.name(), started.max(own.now() - RECENT)).collect(),
+        Some(_) => journal(node, part.name(), started.max(node.now() - RECENT)).collect(),
         None if started < changed => return Vec::new(),
-        None => journal(own, part.name(), started).collect(),
+        None => journal(node, part.name(), started).collect(),
     };
     lines.retain(|line| !BESIDE_THE_POINT.iter().any(|words| line.contains(words)));
     lines.sort_by_key(|line| ENDINGS.iter().any(|words| line.contains(words)) && !line.contains("context canceled"));
     if lines.last().is_some_and(|line| line.contains("containerd exited")) {
-        let log: Option<&str> = own.in_data(Bundle::RUNTIME_LOG).and_then(|file| own.ask("tail", &file));
+        let log: Option<&str> = node
+            .in_data(Bundle::RUNTIME_LOG)
+            .and_then(|file| node.ask("tail", &file));
         lines.extend(log.unwrap_or_default().lines().filter_map(error).next_back());
     }
     let mut texts: Vec<String> = lines.iter().map(|line| message(line).to_owned()).collect();
@@ -143,16 +151,16 @@ fn message(line: &str) -> &str {
 }
 
 /// The latest error about the sandbox of a pod.
-pub(super) fn failed_sandbox(own: &Reading, since: i64) -> Option<String> {
-    let lines = journal(own, own.kubelet().name(), since.max(own.now() - RECENT));
+pub(super) fn failed_sandbox(node: &Reading, since: i64) -> Option<String> {
+    let lines = journal(node, node.kubelet().name(), since.max(node.now() - RECENT));
     lines
         .filter(|line| line.contains("CreatePodSandbox for pod failed"))
         .last()
 }
 
 /// The errors of the last start. The one before it can have ended within the same second.
-fn journal<'a>(own: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item = String> + use<'a> {
-    let text: &str = own.ask("journal", &format!("{unit} {since}")).unwrap_or_default();
+fn journal<'a>(node: &'a Reading, unit: &str, since: i64) -> impl Iterator<Item = String> + use<'a> {
+    let text: &str = node.ask("journal", &format!("{unit} {since}")).unwrap_or_default();
     let is_refused = |rest: &&str| rest.lines().nth(1).is_some_and(|line| line.contains(START_LIMIT));
     let mut after_stops = text.rmatch_indices("\nStopped ").map(|(at, _)| &text[at + 1..]);
     let last: Option<&str> = after_stops.find(|rest| !is_refused(rest));
@@ -178,10 +186,10 @@ pub(super) fn of_container(log: &str, since: i64) -> Vec<String> {
 }
 
 /// The kubelet knows why a container does not even start.
-fn of_kubelet(own: &Reading, part: Part, since: i64) -> Vec<String> {
+fn of_kubelet(node: &Reading, part: Part, since: i64) -> Vec<String> {
     let since: i64 = since
-        .max(own.now() - BACK_OFF)
-        .max(last_start(own, KUBELET).unwrap_or_default());
+        .max(node.now() - BACK_OFF)
+        .max(last_start(node, KUBELET).unwrap_or_default());
     let names: [String; 2] = [format!("pod=\"kube-system/{}-", part.name()), part.manifest()];
     let is_effect = |line: &str| {
         ["CrashLoopBackOff", "mirror pod", "status for pod", "dial tcp"]
@@ -190,7 +198,7 @@ fn of_kubelet(own: &Reading, part: Part, since: i64) -> Vec<String> {
     };
     // A pull fails with the same words as a request to the API server.
     let is_of_image = |line: &str| line.contains("Image") || line.contains(" image ");
-    journal(own, "kubelet", since)
+    journal(node, "kubelet", since)
         .filter(|line| names.iter().any(|name| line.contains(name)) && (is_of_image(line) || !is_effect(line)))
         .collect()
 }

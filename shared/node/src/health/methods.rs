@@ -11,7 +11,7 @@ pub use super::{
     },
     gather::read,
     leads::{Difference, compare},
-    settings::{Setting, is_slip, parse},
+    settings::{Setting, is_typo, parse},
     steps::{is_plain, on_node, on_nodes},
 };
 
@@ -80,7 +80,7 @@ impl Reading {
                 &file,
                 own?,
                 &translated(usual?, peer, self),
-                &format!("node {}", peer.node),
+                &format!("node {}", peer.name),
             ))
         });
         each.flatten().collect()

@@ -29,8 +29,8 @@ const PARTS: [(&str, &str); 12] = [
 const SERVING: &str = "/var/lib/kubelet/pki/kubelet-server-current.pem";
 
 /// After the diagnosis, because only what that has needed counts.
-pub(super) fn unread_parts(own: &Reading) -> Option<String> {
-    let missed = PARTS.iter().filter(|(function, _)| own.has_missed(function));
+pub(super) fn unread_parts(node: &Reading) -> Option<String> {
+    let missed = PARTS.iter().filter(|(function, _)| node.has_missed(function));
     let parts: Vec<&str> = missed.map(|(_, part)| *part).collect();
     (!parts.is_empty()).then(|| {
         format!(
@@ -41,29 +41,29 @@ pub(super) fn unread_parts(own: &Reading) -> Option<String> {
 }
 
 /// It becomes a fault when the cluster issues a certificate that is not yet valid there.
-pub(super) fn clock(own: &Reading) -> Option<String> {
-    let text: String = host::difference_of_clock(own)?;
+pub(super) fn clock(node: &Reading) -> Option<String> {
+    let text: String = host::difference_of_clock(node)?;
     Some(format!(
         "{text}; if yours is right, {}",
-        on_node(&own.node, host::SET_CLOCK)
+        on_node(&node.name, host::SET_CLOCK)
     ))
 }
 
 /// The kubelet can choose the other file at its next start.
-pub(super) fn second_manifests(own: &Reading) -> impl Iterator<Item = String> {
-    let all = own.static_pods().into_iter().flat_map(|part| rivals(own, part));
+pub(super) fn second_manifests(node: &Reading) -> impl Iterator<Item = String> {
+    let all = node.static_pods().into_iter().flat_map(|part| rivals(node, part));
     all.map(|(file, _)| {
-        let step: String = on_node(&own.node, &removal(&file));
+        let step: String = on_node(&node.name, &removal(&file));
         format!("the kubelet also reads {file}, and can run it instead of the usual manifest; {step}")
     })
 }
 
 /// With `serverTLSBootstrap`, the kubelet runs pods before a user or a controller approves its certificate.
-pub(super) fn serving_certificate(own: &Reading) -> Option<String> {
-    let is_requested: bool = own
+pub(super) fn serving_certificate(node: &Reading) -> Option<String> {
+    let is_requested: bool = node
         .kubelet_setting("--rotate-server-certificates", "serverTLSBootstrap")
         .is_some_and(|setting| setting.value != "false");
-    (is_requested && !own.entry(SERVING)?.exists()).then(|| {
+    (is_requested && !node.entry(SERVING)?.exists()).then(|| {
         format!(
             "the kubelet has no serving certificate yet, so 'kubectl logs' and 'exec' fail there; '{}' shows its request, which needs an approval",
             command("kubectl get csr", [])

@@ -12,24 +12,24 @@ use super::{
 const HEARTBEAT: i64 = 25;
 
 /// The argument of a question for the API server. Nothing if that does not answer.
-fn request(own: &Reading, path: &str) -> Option<String> {
-    let kubeconfig: String = own.kubelet_kubeconfig();
-    if let Some(url) = own.server(KUBELET).map(|server| format!("{}/livez", server.value)) {
-        own.ask("url", &url)?;
-        own.request(&url).transpose().ok()?;
+fn request(node: &Reading, path: &str) -> Option<String> {
+    let kubeconfig: String = node.kubelet_kubeconfig();
+    if let Some(url) = node.server(KUBELET).map(|server| format!("{}/livez", server.value)) {
+        node.ask("url", &url)?;
+        node.request(&url).transpose().ok()?;
     }
     Some(format!("{path} {kubeconfig}"))
 }
 
-pub(super) fn object(own: &Reading, path: &str) -> Option<Value> {
-    let answer = own.outcome("api", &request(own, path)?)?;
+pub(super) fn object(node: &Reading, path: &str) -> Option<Value> {
+    let answer = node.outcome("api", &request(node, path)?)?;
     serde_json::from_str(answer.text.lines().last()?).ok()
 }
 
-pub(super) fn node_object(own: &Reading, view: &View) -> Option<Value> {
+pub(super) fn node_object(node: &Reading, view: &View) -> Option<Value> {
     view.node
         .clone()
-        .or_else(|| object(own, &format!("/api/v1/nodes/{}", own.registered_name()?)))
+        .or_else(|| object(node, &format!("/api/v1/nodes/{}", node.registered_name()?)))
 }
 
 pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
@@ -40,9 +40,9 @@ pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
 }
 
 /// That of the kubelet, or that of the leader among the controllers with this name.
-pub(super) fn lease_path(own: &Reading, part: Part) -> Option<String> {
+pub(super) fn lease_path(node: &Reading, part: Part) -> Option<String> {
     let (namespace, name): (&str, String) = match part {
-        _ if own.holder(KUBELET) == part || part == KUBELET => ("kube-node-lease", own.registered_name()?),
+        _ if node.holder(KUBELET) == part || part == KUBELET => ("kube-node-lease", node.registered_name()?),
         _ => ("kube-system", part.name().to_owned()),
     };
     Some(format!(
@@ -51,28 +51,28 @@ pub(super) fn lease_path(own: &Reading, part: Part) -> Option<String> {
 }
 
 /// A node stays Ready for a while after its kubelet has stopped reporting. Its Lease shows that earlier.
-pub(super) fn has_stale_lease(own: &Reading) -> Option<bool> {
-    let lease: Value = object(own, &lease_path(own, KUBELET)?)?;
+pub(super) fn has_stale_lease(node: &Reading) -> Option<bool> {
+    let lease: Value = object(node, &lease_path(node, KUBELET)?)?;
     let renewed: Timestamp = lease["spec"]["renewTime"].as_str()?.parse().ok()?;
     let allowed: i64 = HEARTBEAT.max(lease["spec"]["leaseDurationSeconds"].as_i64()? / 2);
-    Some(own.now() - renewed.as_second() > allowed.min(own.process(KUBELET)?.age + 1))
+    Some(node.now() - renewed.as_second() > allowed.min(node.process(KUBELET)?.age + 1))
 }
 
 /// Whether the node has asked its API server, and has got no healthy answer.
-pub(super) fn is_server_down(own: &Reading) -> bool {
-    let answer = own
+pub(super) fn is_server_down(node: &Reading) -> bool {
+    let answer = node
         .server(KUBELET)
-        .and_then(|server| own.request(&format!("{}/livez", server.value)));
+        .and_then(|server| node.request(&format!("{}/livez", server.value)));
     matches!(answer, Some(Err(_)))
 }
 
 /// The keys and values that `ask_pods` keeps, in their order. Nothing if they are unread.
-pub(super) fn pod_fields(own: &Reading) -> Option<Vec<(&str, &str)>> {
+pub(super) fn pod_fields(node: &Reading) -> Option<Vec<(&str, &str)>> {
     let path: String = format!(
         "/api/v1/pods?resourceVersion=0&fieldSelector=spec.nodeName={}",
-        own.registered_name()?
+        node.registered_name()?
     );
-    let answer: &str = own.ask("pods", &request(own, &path)?)?;
+    let answer: &str = node.ask("pods", &request(node, &path)?)?;
     let fields = answer
         .lines()
         .filter_map(|line| line.trim_matches('"').split_once("\":\""));
@@ -80,8 +80,8 @@ pub(super) fn pod_fields(own: &Reading) -> Option<Vec<(&str, &str)>> {
 }
 
 /// When the kubelet has accepted its latest pod, if that is still Pending.
-pub(super) fn pending_since(own: &Reading) -> Option<i64> {
-    let fields: Vec<(&str, &str)> = pod_fields(own)?;
+pub(super) fn pending_since(node: &Reading) -> Option<i64> {
+    let fields: Vec<(&str, &str)> = pod_fields(node)?;
     let starts = fields.windows(2).filter_map(|pair| match pair {
         [("phase", phase), ("startTime", time)] => Some((time.parse::<Timestamp>().ok()?.as_second(), *phase)),
         _ => None,

@@ -1,4 +1,7 @@
-//! What shows that a control plane node works, beyond the absence of a symptom. Each request verifies its server.
+//! What shows that a control plane node works, beyond the absence of a symptom.
+//!
+//! A proof is a request that the node sends, such as `/readyz`. It verifies the certificate of its server. A request
+//! without an answer proves nothing, so it counts as failed.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -17,8 +20,28 @@ const FRESH: i64 = 60;
 const ADMIN: &str = "/etc/kubernetes/admin.conf";
 pub(super) const ENDPOINT: &str = "endpoint";
 
-/// It returns nothing if it holds.
-type Proof = fn(&Reading, &View) -> Option<Fault>;
+type Proof = fn(&Reading, &View) -> Verdict;
+
+/// The result of a proof.
+enum Verdict {
+    Holds,
+    /// This node or this run has nothing of the kind to prove.
+    DoesNotApply,
+    Fails(Box<Fault>),
+}
+
+impl Verdict {
+    fn fails(fault: Fault) -> Self {
+        Self::Fails(Box::new(fault))
+    }
+
+    fn into_fault(self) -> Option<Fault> {
+        match self {
+            Self::Fails(fault) => Some(*fault),
+            Self::Holds | Self::DoesNotApply => None,
+        }
+    }
+}
 
 const PROOFS: [(Link, Proof); 7] = [
     (Link::ApiServer, ready),
@@ -44,35 +67,37 @@ pub enum Serving {
     Unready,
 }
 
-/// The first fault of a control plane node. `found` is that of the chain.
-pub(super) fn first(own: &Reading, view: &View, found: Option<Fault>) -> Option<Fault> {
-    let failed = || {
-        // All requests share one round.
-        let all: Vec<Fault> = PROOFS.iter().filter_map(|(_, proof)| proof(own, view)).collect();
-        all.into_iter().next()
-    };
-    match found {
-        None => failed(),
+/// The first fault of a control plane node. `of_symptom` is the fault that was found without proofs.
+pub(super) fn first(node: &Reading, view: &View, of_symptom: Option<Fault>) -> Option<Fault> {
+    match of_symptom {
+        None => first_failed(node, view),
         // A control plane works without a pod network.
-        Some(fault) if fault.link == Link::PodNetwork => failed().or(Some(fault)),
+        Some(fault) if fault.link == Link::PodNetwork => first_failed(node, view).or(Some(fault)),
         Some(fault) if fault.link < Link::Access || fault.outlook == Outlook::Lasts => Some(fault),
         // All clients fail while the endpoint is down.
-        Some(fault) if serving(own) == Serving::Ready => endpoint(own, view).or(Some(fault)),
+        Some(fault) if serving(node) == Serving::Ready => endpoint(node, view).into_fault().or(Some(fault)),
         Some(fault) => Some(fault),
     }
 }
 
-pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Fault> {
-    let mut own_proofs = PROOFS.iter().filter(|(of, _)| *of == link && applies(own, view));
-    own_proofs.find_map(|(_, proof)| proof(own, view))
+/// Runs all proofs, also those after a failed one: each notes its request, and one call of SSH then answers them all.
+fn first_failed(node: &Reading, view: &View) -> Option<Fault> {
+    let verdicts: Vec<Verdict> = PROOFS.iter().map(|(_, proof)| proof(node, view)).collect();
+    verdicts.into_iter().find_map(Verdict::into_fault)
 }
 
-pub(super) fn applies(own: &Reading, view: &View) -> bool {
-    view.depth == Depth::Proofs && own.is_control_plane()
+/// The first failed proof of one link.
+pub(super) fn of_link(node: &Reading, view: &View, link: Link) -> Option<Fault> {
+    let mut proofs = PROOFS.iter().filter(|(of, _)| *of == link && applies(node, view));
+    proofs.find_map(|(_, proof)| proof(node, view).into_fault())
 }
 
-pub(super) fn serving(own: &Reading) -> Serving {
-    match own.process(API_SERVER).map(|_| readiness(own, &own_address(own))) {
+pub(super) fn applies(node: &Reading, view: &View) -> bool {
+    view.depth == Depth::Proofs && node.is_control_plane()
+}
+
+pub(super) fn serving(node: &Reading) -> Serving {
+    match node.process(API_SERVER).map(|_| readiness(node, &own_address(node))) {
         Some(Ok(_)) => Serving::Ready,
         Some(Err(why)) if why.contains("[-]etcd") => Serving::WithoutEtcd,
         _ => Serving::Unready,
@@ -80,8 +105,8 @@ pub(super) fn serving(own: &Reading) -> Serving {
 }
 
 /// The object, or why it is unread. Warnings precede it. Of the checks of `/readyz`, only one that fails matters.
-fn get(own: &Reading, function: &'static str, request: &str) -> Result<Value, String> {
-    let answer = own
+fn get(node: &Reading, function: &'static str, request: &str) -> Result<Value, String> {
+    let answer = node
         .outcome(function, request)
         .ok_or("the node has no tool for the request")?;
     let last: &str = answer.text.lines().last().unwrap_or("no answer");
@@ -92,134 +117,162 @@ fn get(own: &Reading, function: &'static str, request: &str) -> Result<Value, St
     Err(format!("{:.300}", check.unwrap_or(last)))
 }
 
-fn failure(own: &Reading, link: Link, part: Part, text: &str, why: &str) -> Fault {
-    let part: Part = own.holder(part);
+fn failure(node: &Reading, link: Link, part: Part, text: &str, why: &str) -> Fault {
+    let part: Part = node.holder(part);
     Fault {
-        outlook: if has_new_process(own) {
+        outlook: if has_new_process(node) {
             Outlook::Settles
         } else {
             Outlook::Open
         },
-        hint: log_hint(own, part),
-        ..Fault::unexplained(own, link, part, &format!("{text}: {why}"))
+        hint: log_hint(node, part),
+        ..Fault::unexplained(node, link, part, &format!("{text}: {why}"))
     }
 }
 
 /// The kubeconfig of these requests.
-fn login(own: &Reading) -> String {
-    own.bundled()
-        .map_or(KUBECONFIG.to_owned(), |_| own.kubelet_kubeconfig())
+fn login(node: &Reading) -> String {
+    node.bundled()
+        .map_or(KUBECONFIG.to_owned(), |_| node.kubelet_kubeconfig())
 }
 
-fn own_address(own: &Reading) -> String {
-    own.setting(API_SERVER, "--advertise-address")
-        .map_or_else(|| own.main_address(), |setting| setting.value)
+fn own_address(node: &Reading) -> String {
+    node.setting(API_SERVER, "--advertise-address")
+        .map_or_else(|| node.main_address(), |setting| setting.value)
 }
 
-fn readiness(own: &Reading, address: &str) -> Result<Value, String> {
-    let port: Option<u16> = own
+fn readiness(node: &Reading, address: &str) -> Result<Value, String> {
+    let port: Option<u16> = node
         .setting(API_SERVER, "--secure-port")
-        .or_else(|| own.option("https-listen-port"))
+        .or_else(|| node.option("https-listen-port"))
         .and_then(|setting| setting.value.parse().ok());
     let server: String = url("https", address, &port.unwrap_or(6443).to_string(), "");
-    get(own, "server", &format!("{server} /readyz {}", login(own)))
+    get(node, "server", &format!("{server} /readyz {}", login(node)))
 }
 
-fn ready(own: &Reading, _: &View) -> Option<Fault> {
-    let why: String = readiness(own, &own_address(own)).err()?;
+fn ready(node: &Reading, _: &View) -> Verdict {
+    let Err(why) = readiness(node, &own_address(node)) else {
+        return Verdict::Holds;
+    };
     let text: &str = "its API server is not ready";
-    Some(failure(own, Link::ApiServer, API_SERVER, text, &why))
+    Verdict::fails(failure(node, Link::ApiServer, API_SERVER, text, &why))
 }
 
-fn endpoint(own: &Reading, view: &View) -> Option<Fault> {
-    let server: &String = view.endpoint.as_ref()?;
-    let why: String = get(own, "server", &format!("{server} /api {}", login(own))).err()?;
+fn endpoint(node: &Reading, view: &View) -> Verdict {
+    let Some(server) = &view.endpoint else {
+        return Verdict::DoesNotApply;
+    };
+    let Err(why) = get(node, "server", &format!("{server} /api {}", login(node))) else {
+        return Verdict::Holds;
+    };
     let text: String = format!("its API server is ready, but the endpoint {server} does not answer");
-    Some(Fault {
+    Verdict::fails(Fault {
         id: ENDPOINT.to_owned(),
         hint: "check what serves that address, such as kube-vip, keepalived or a load balancer".to_owned(),
-        ..failure(own, Link::Access, API_SERVER, &text, &why)
+        ..failure(node, Link::Access, API_SERVER, &text, &why)
     })
 }
 
 /// A renewal from before the start of the process can be that of the one that has ended.
-fn renewal(own: &Reading, part: Part) -> Result<(), String> {
-    let (path, kubeconfig) = lease_path(own, part)
+fn renewal(node: &Reading, part: Part) -> Result<(), String> {
+    let (path, kubeconfig) = lease_path(node, part)
         .zip(
-            own.kubeconfig(part)
+            node.kubeconfig(part)
                 .or((part == KUBELET).then(|| KUBECONFIG.to_owned())),
         )
         .ok_or("its kubeconfig is unknown")?;
-    let lease: Value = get(own, "api", &format!("{path} {kubeconfig}"))?;
+    let lease: Value = get(node, "api", &format!("{path} {kubeconfig}"))?;
     let renewed: Option<Timestamp> = lease["spec"]["renewTime"].as_str().and_then(|time| time.parse().ok());
-    match renewed.zip(own.process(part)) {
-        Some((renewed, process)) if own.now() - renewed.as_second() < process.age.min(FRESH) => Ok(()),
+    match renewed.zip(node.process(part)) {
+        Some((renewed, process)) if node.now() - renewed.as_second() < process.age.min(FRESH) => Ok(()),
         _ => Err("its Lease is not renewed".to_owned()),
     }
 }
 
-fn leaders(own: &Reading, _: &View) -> Option<Fault> {
+fn leaders(node: &Reading, _: &View) -> Verdict {
     let elects = |part: &Part| {
-        own.setting(*part, "--leader-elect")
+        node.setting(*part, "--leader-elect")
             .is_none_or(|setting| setting.value != "false")
     };
     // With SQLite, k3s holds no election.
-    if own.bundled().is_some() && !own.has_embedded_etcd() {
-        return None;
+    if node.bundled().is_some() && !node.has_embedded_etcd() {
+        return Verdict::DoesNotApply;
     }
-    let each = CONTROLLERS.into_iter().filter(elects).filter_map(|part| {
-        let why: String = renewal(own, part).err()?;
-        let text: String = format!("{part} does not work");
-        Some(failure(own, Link::Controllers, part, &text, &why))
-    });
-    Vec::from_iter(each).into_iter().next()
+    // Both Leases are asked for in one round.
+    let renewals: Vec<(Part, Result<(), String>)> = CONTROLLERS
+        .into_iter()
+        .filter(elects)
+        .map(|part| (part, renewal(node, part)))
+        .collect();
+    for (part, renewal) in renewals {
+        if let Err(why) = renewal {
+            return Verdict::fails(failure(
+                node,
+                Link::Controllers,
+                part,
+                &format!("{part} does not work"),
+                &why,
+            ));
+        }
+    }
+    Verdict::Holds
 }
 
-fn node_name(own: &Reading) -> String {
-    own.registered_name().unwrap_or_else(|| own.node.clone())
+fn node_name(node: &Reading) -> String {
+    node.registered_name().unwrap_or_else(|| node.name.clone())
 }
 
-fn heartbeat(own: &Reading, _: &View) -> Option<Fault> {
-    let why: String = renewal(own, KUBELET).err()?;
-    Some(failure(own, Link::Node, KUBELET, "kubelet does not work", &why))
+fn heartbeat(node: &Reading, _: &View) -> Verdict {
+    let Err(why) = renewal(node, KUBELET) else {
+        return Verdict::Holds;
+    };
+    Verdict::fails(failure(node, Link::Node, KUBELET, "kubelet does not work", &why))
 }
 
 /// No repair of the control plane installs a CNI. The kubelet puts several reasons into brackets.
-fn ready_node(own: &Reading, _: &View) -> Option<Fault> {
-    let why: String = match get(own, "api", &format!("/api/v1/nodes/{} {}", node_name(own), login(own))) {
-        Ok(node) => {
-            let ready: &Value = condition(&node, "Ready").unwrap_or(&Value::Null);
+fn ready_node(node: &Reading, _: &View) -> Verdict {
+    let why: String = match get(
+        node,
+        "api",
+        &format!("/api/v1/nodes/{} {}", node_name(node), login(node)),
+    ) {
+        Ok(object) => {
+            let ready: &Value = condition(&object, "Ready").unwrap_or(&Value::Null);
             let message: &str = ready["message"].as_str().unwrap_or("it has no such condition");
             let lacks_only_network: bool = message.contains("NetworkReady=false") && !message.starts_with('[');
             if ready["status"] == "True" || lacks_only_network {
-                return None;
+                return Verdict::Holds;
             }
             message.to_owned()
         }
         Err(why) => why,
     };
-    Some(failure(own, Link::Node, KUBELET, "its Node is not Ready", &why))
+    Verdict::fails(failure(node, Link::Node, KUBELET, "its Node is not Ready", &why))
 }
 
-fn admin(own: &Reading, view: &View) -> Option<Fault> {
+fn admin(node: &Reading, view: &View) -> Verdict {
     if !view.tests_admin {
-        return None;
+        return Verdict::DoesNotApply;
     }
-    let why: String = get(own, "api", &format!("/api/v1/nodes/{} {ADMIN}", node_name(own))).err()?;
+    let Err(why) = get(node, "api", &format!("/api/v1/nodes/{} {ADMIN}", node_name(node))) else {
+        return Verdict::Holds;
+    };
     let text: String = format!("{ADMIN} cannot read its Node");
-    Some(Fault {
+    Verdict::fails(Fault {
         hint: "check its current context, and the ClusterRoleBinding of the group in its certificate".to_owned(),
-        ..failure(own, Link::Node, API_SERVER, &text, &why)
+        ..failure(node, Link::Node, API_SERVER, &text, &why)
     })
 }
 
-fn other_servers(own: &Reading, view: &View) -> Option<Fault> {
-    view.other_servers.iter().find_map(|address| {
-        let why: String = readiness(own, address).err()?;
-        let text: String = format!("the API server at {address} is not ready");
-        Some(Fault {
-            hint: "give SSH access to its node, or run this command there".to_owned(),
-            ..failure(own, Link::Node, API_SERVER, &text, &why)
-        })
-    })
+fn other_servers(node: &Reading, view: &View) -> Verdict {
+    for address in &view.other_servers {
+        if let Err(why) = readiness(node, address) {
+            let text: String = format!("the API server at {address} is not ready");
+            return Verdict::fails(Fault {
+                hint: "give SSH access to its node, or run this command there".to_owned(),
+                ..failure(node, Link::Node, API_SERVER, &text, &why)
+            });
+        }
+    }
+    Verdict::Holds
 }

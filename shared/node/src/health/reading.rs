@@ -27,7 +27,9 @@ pub(super) type Question = (&'static str, String);
 /// What a node has answered. It contains no key. Its methods return nothing for what is unread.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Reading {
-    pub(super) node: String,
+    /// The name of the node.
+    #[serde(rename = "node")]
+    pub(super) name: String,
     /// Where SSH has reached it.
     pub(super) address: String,
     /// What the user types before a command for root there.
@@ -88,7 +90,7 @@ impl Outcome<'_> {
 impl Reading {
     pub(super) fn new(host: &Host) -> Self {
         Self {
-            node: host.node().to_owned(),
+            name: host.node().to_owned(),
             address: host.address().to_owned(),
             login: host.by_hand(""),
             pace: 1,

@@ -8,28 +8,32 @@ use super::{
 };
 
 /// The fault of a node on which everything else works at this moment.
-pub(super) fn unproven(own: &Reading) -> Option<Fault> {
-    let units = own.runtimes().into_iter().chain([own.kubelet()]).chain(own.etcd_unit());
-    units.into_iter().find_map(|part| unproven_unit(own, part))
+pub(super) fn unproven(node: &Reading) -> Option<Fault> {
+    let units = node
+        .runtimes()
+        .into_iter()
+        .chain([node.kubelet()])
+        .chain(node.etcd_unit());
+    units.into_iter().find_map(|part| unproven_unit(node, part))
 }
 
-fn unproven_unit(own: &Reading, part: Part) -> Option<Fault> {
-    let age: i64 = own.process(part)?.age;
+fn unproven_unit(node: &Reading, part: Part) -> Option<Fault> {
+    let age: i64 = node.process(part)?.age;
     if age >= LONGEST_TRY {
         return None;
     }
-    let longest: i64 = longest_try(own.ask("tries", part.name())?)?;
+    let longest: i64 = longest_try(node.ask("tries", part.name())?)?;
     // A bundle starts one component after another, so after a correction it can fail much later than before.
     let needed: i64 = match longest {
-        _ if own.is_bundle(part) => LONGEST_TRY,
+        _ if node.is_bundle(part) => LONGEST_TRY,
         ..BRIEFLY => 0,
         _ => longest + BRIEFLY,
     };
     let text: String = format!("{part} has been crashing, and has not yet run for {needed} seconds");
     (age < needed).then(|| Fault {
         outlook: Outlook::Settles,
-        hint: log_hint(own, part),
-        ..Fault::unexplained(own, Link::Node, part, &text)
+        hint: log_hint(node, part),
+        ..Fault::unexplained(node, Link::Node, part, &text)
     })
 }
 

@@ -107,8 +107,8 @@ pub(super) fn last(settings: Vec<Setting>, key: &str) -> Option<Setting> {
     settings.into_iter().rfind(|setting| setting.key == key)
 }
 
-/// Whether one can be a slip in typing the other.
-pub fn is_slip(one: &str, other: &str) -> bool {
+/// Whether one can be a typo of the other.
+pub fn is_typo(one: &str, other: &str) -> bool {
     let (short, long) = (one.len().min(other.len()), one.len().max(other.len()));
     let allowed: usize = if short < 7 { 1 } else { 2 };
     short >= 2 && long <= 200 && long - short <= allowed && (1..=allowed).contains(&strsim::osa_distance(one, other))

@@ -10,7 +10,7 @@ use super::{
     case::Case,
     leads::Difference,
     parts::Part,
-    settings::{HIDDEN, Setting, is_slip},
+    settings::{HIDDEN, Setting, is_typo},
 };
 
 /// How many nodes a hint names.
@@ -31,12 +31,12 @@ pub fn on_nodes(hint: &str, node: &str, nodes: &[String]) -> String {
 }
 
 /// How the user reads the log of a part.
-pub(super) fn log_hint(own: &Reading, part: Part) -> String {
+pub(super) fn log_hint(node: &Reading, part: Part) -> String {
     let line: String = match part {
         Part::Unit(name) => format!("journalctl -u {name} -n 50"),
         Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
     };
-    format!("for its log, {}", on_node(&own.node, &line))
+    format!("for its log, {}", on_node(&node.name, &line))
 }
 
 /// [`sudo_command`] in quotes.
@@ -54,22 +54,22 @@ pub fn is_plain(text: &str) -> bool {
 
 /// The command, and what makes the part use its result. A new kubelet starts a static pod without a pause.
 pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
-    let unit: &str = match case.own.holder(case.part) {
+    let unit: &str = match case.node.holder(case.part) {
         Part::Unit(name) => name,
         Part::Pod(_)
             if line.contains(&format!("{};", case.part.manifest())) || line.ends_with(&case.part.manifest()) =>
         {
-            return on_node(&case.own.node, line);
+            return on_node(&case.node.name, line);
         }
         Part::Pod(_) => {
             let line: String = format!(
                 "{line} && {{ pkill -x {} || :; systemctl restart kubelet; }}",
                 case.part.program()
             );
-            return on_node(&case.own.node, &line);
+            return on_node(&case.node.name, &line);
         }
     };
-    let has_limit: bool = unit != case.own.kubelet().name();
+    let has_limit: bool = unit != case.node.kubelet().name();
     let reset: String = if has_limit {
         format!("systemctl reset-failed {unit}.\\*; ")
     } else {
@@ -81,7 +81,7 @@ pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
         ""
     };
     on_node(
-        &case.own.node,
+        &case.node.name,
         &format!("{reset}{line} && {reload}systemctl restart {unit}"),
     )
 }
@@ -121,14 +121,14 @@ pub(super) fn replace(case: &Case<'_>, setting: &Setting, old: &str, new: &str) 
 
 /// Whether it is the one item of a list whose key is in the line before. k3s rejects a key without a value.
 fn is_only_item(case: &Case<'_>, setting: &Setting) -> bool {
-    let lines = case.own.file(&setting.file).unwrap_or_default().lines().map(str::trim);
+    let lines = case.node.file(&setting.file).unwrap_or_default().lines().map(str::trim);
     let mut from_key = lines.skip(setting.line.saturating_sub(2));
     let (Some(key), Some(item)) = (from_key.next(), from_key.next()) else {
         return false;
     };
     let next: Option<&str> = from_key.find(|line| !line.is_empty() && !line.starts_with('#'));
     let is_item = |line: &str| line.starts_with("- ");
-    case.own.is_bundle(case.part)
+    case.node.is_bundle(case.part)
         && setting.line > 1
         && key.ends_with(':')
         && is_item(item)
@@ -156,7 +156,7 @@ pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
 
 /// Gives the file what the reference has.
 pub(super) fn align(case: &Case<'_>, difference: &Difference) -> String {
-    match (&difference.own, &difference.usual) {
+    match (&difference.actual, &difference.usual) {
         (Some(own), Some(usual)) if own.key != usual.key => replace(case, own, &own.key, &usual.key),
         (Some(own), Some(usual)) => replace(case, own, &own.value, &usual.value),
         (Some(own), None) => remove(case, own),
@@ -169,7 +169,7 @@ pub(super) fn by_reference(case: &Case<'_>, setting: &Setting) -> Option<String>
     let difference: &Difference = case
         .differences()
         .iter()
-        .find(|one| one.own.as_ref() == Some(setting))?;
+        .find(|one| one.actual.as_ref() == Some(setting))?;
     Some(match &difference.usual {
         Some(_) => format!("to set it as {} has it, {}", difference.source, align(case, difference)),
         None => format!(
@@ -185,7 +185,7 @@ pub(super) fn correct(case: &Case<'_>, setting: &Setting) -> String {
     by_reference(case, setting).unwrap_or_else(|| format!("to edit it, {}", editor(case, &setting.file, setting.line)))
 }
 
-/// An existing path of which this one can be a slip.
+/// An existing path of which this one can be a typo.
 pub(super) fn similar_path(case: &Case<'_>, path: &str) -> Option<String> {
     let ends = path
         .match_indices('/')
@@ -196,10 +196,10 @@ pub(super) fn similar_path(case: &Case<'_>, path: &str) -> Option<String> {
     let mut candidates: Vec<String> = Vec::new();
     for end in ends {
         let (folder, name) = path[..end].rsplit_once('/')?;
-        let similar = case.own.folder(folder).filter(|other| is_slip(name, other)).take(5);
+        let similar = case.node.folder(folder).filter(|other| is_typo(name, other)).take(5);
         candidates.extend(similar.map(|other| format!("{folder}/{other}{}", &path[end..])));
     }
-    candidates.retain(|candidate| case.own.has(candidate));
+    candidates.retain(|candidate| case.node.has(candidate));
     candidates
         .into_iter()
         .min_by_key(|candidate| strsim::osa_distance(candidate, path))

@@ -20,15 +20,15 @@ pub(super) struct Stored {
 }
 
 impl Stored {
-    pub fn read(own: &Reading) -> Option<Self> {
-        let minor: u32 = upkeep::about::minor_number(own.ask("version", "kubelet")?)?;
+    pub fn read(node: &Reading) -> Option<Self> {
+        let minor: u32 = upkeep::about::minor_number(node.ask("version", "kubelet")?)?;
         let names: [String; 2] = ["kubelet-config".to_owned(), format!("kubelet-config-1.{minor}")];
         names.into_iter().find_map(|name| {
-            let map = object(own, &format!("/api/v1/namespaces/kube-system/configmaps/{name}"))?;
+            let map = object(node, &format!("/api/v1/namespaces/kube-system/configmaps/{name}"))?;
             let text: String = map["data"]["kubelet"].as_str()?.to_owned();
             // kubeadm keeps a file that the cluster has chosen.
-            let resolver: Option<&str> = needed_resolver(own).filter(|_| !text.contains("\nresolvConf: /"));
-            let socket = last(own.settings_in(&[INSTANCE.to_owned()]), "containerRuntimeEndpoint");
+            let resolver: Option<&str> = needed_resolver(node).filter(|_| !text.contains("\nresolvConf: /"));
+            let socket = last(node.settings_in(&[INSTANCE.to_owned()]), "containerRuntimeEndpoint");
             let additions = [
                 resolver.map(|file| ("resolvConf", file.to_owned())),
                 socket.map(|socket| ("containerRuntimeEndpoint", socket.value)),
@@ -55,9 +55,9 @@ impl Stored {
 }
 
 /// The `resolvConf` that this node needs, because pods cannot use the name server on its loopback interface.
-pub(super) fn needed_resolver(own: &Reading) -> Option<&'static str> {
-    own.file("/etc/resolv.conf")?;
-    let is_used: bool = own.unit("systemd-resolved").is_some_and(|unit| unit.is_active())
-        || own.name_servers("/etc/resolv.conf").iter().any(IpAddr::is_loopback);
-    (is_used && own.has(RESOLVED)).then_some(RESOLVED)
+pub(super) fn needed_resolver(node: &Reading) -> Option<&'static str> {
+    node.file("/etc/resolv.conf")?;
+    let is_used: bool = node.unit("systemd-resolved").is_some_and(|unit| unit.is_active())
+        || node.name_servers("/etc/resolv.conf").iter().any(IpAddr::is_loopback);
+    (is_used && node.has(RESOLVED)).then_some(RESOLVED)
 }

@@ -199,7 +199,7 @@ impl Reading {
     pub(super) fn is_own(&self, host: &str) -> bool {
         let is_here =
             |address: IpAddr| address.is_loopback() || address.is_unspecified() || self.addresses().contains(&address);
-        host == "localhost" || host == self.node || host.parse().is_ok_and(is_here)
+        host == "localhost" || host == self.name || host.parse().is_ok_and(is_here)
     }
 
     /// That of SSH, unless it is translated on the way.

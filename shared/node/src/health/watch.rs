@@ -52,10 +52,10 @@ impl Watch {
     }
 }
 
-fn symptom(own: &Reading, view: &View, link: Link) -> Option<String> {
-    own.ask("clock", "")?;
-    let found = chain::of_link(own, view, link).filter(|symptom| symptom.link != Link::PodNetwork);
+fn symptom(node: &Reading, view: &View, link: Link) -> Option<String> {
+    node.ask("clock", "")?;
+    let found = chain::of_link(node, view, link).filter(|symptom| symptom.link != Link::PodNetwork);
     found
         .map(|symptom| symptom.text)
-        .or_else(|| Some(proofs::of_link(own, view, link)?.summary))
+        .or_else(|| Some(proofs::of_link(node, view, link)?.summary))
 }

@@ -15,22 +15,22 @@ use crate::health::{
 
 /// A server without its database would create an empty cluster. One that joins another server gets the data from there.
 pub(crate) fn lost_data(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     let has_other_source = || {
         ["server", "datastore-endpoint"]
             .iter()
-            .any(|name| own.option(name).is_some())
+            .any(|name| node.option(name).is_some())
     };
-    if case.symptom.state != State::Stopped || !own.is_bundled_server() || has_other_source() {
+    if case.symptom.state != State::Stopped || !node.is_bundled_server() || has_other_source() {
         return None;
     }
     for database in [Bundle::SQLITE, Bundle::ETCD_MEMBER] {
-        own.entry(&own.in_data(database)?)?.defect()?;
+        node.entry(&node.in_data(database)?)?.defect()?;
     }
-    let folder: String = own.in_data("server/db")?;
+    let folder: String = node.in_data("server/db")?;
     let hint: String = format!(
         "a start would create an empty cluster, so mount its disk or restore that folder first; for the disks, {}",
-        on_node(&own.node, "lsblk -f; cat /etc/fstab")
+        on_node(&node.name, "lsblk -f; cat /etc/fstab")
     );
     Some(Cause::new("lost-data", format!("{folder} has no database"), hint).about(&folder))
 }
@@ -38,7 +38,7 @@ pub(crate) fn lost_data(case: &Case<'_>) -> Option<Cause> {
 /// With this setting, a start removes all other members of etcd, or fails.
 pub(crate) fn pending_reset(case: &Case<'_>) -> Option<Cause> {
     let setting: Setting = case
-        .own
+        .node
         .option("cluster-reset")
         .filter(|one| case.is_down() && one.value != "false")?;
     let hint: String = format!("to remove it, {}", remove(case, &setting));
@@ -47,18 +47,18 @@ pub(crate) fn pending_reset(case: &Case<'_>) -> Option<Cause> {
 
 /// A start writes the kubeconfigs again, and renews the certificates that have expired.
 pub(crate) fn own_files(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
-    if !own.is_bundle(case.part) || case.is_down() {
+    let node: &Reading = case.node;
+    if !node.is_bundle(case.part) || case.is_down() {
         return None;
     }
-    let mut files: Vec<String> = vec![own.kubeconfig(KUBELET)?, own.in_data(Bundle::KUBELET_CERTIFICATE)?];
+    let mut files: Vec<String> = vec![node.kubeconfig(KUBELET)?, node.in_data(Bundle::KUBELET_CERTIFICATE)?];
     files.extend(
-        own.in_data(Bundle::API_SERVER_CERTIFICATE)
-            .filter(|_| own.has_embedded_api_server()),
+        node.in_data(Bundle::API_SERVER_CERTIFICATE)
+            .filter(|_| node.has_embedded_api_server()),
     );
     let (id, file, defect): (&str, &String, &str) = files.iter().find_map(|file| {
-        let has_expired = || Some(latest(own.ask("certificates", file)?.as_bytes())?.not_after < own.now());
-        match own.entry(file).and_then(Entry::defect) {
+        let has_expired = || Some(latest(node.ask("certificates", file)?.as_bytes())?.not_after < node.now());
+        match node.entry(file).and_then(Entry::defect) {
             Some(defect) => Some(("missing-file", file, defect)),
             None => has_expired()?.then_some(("expired-certificate", file, "has expired")),
         }
@@ -66,7 +66,7 @@ pub(crate) fn own_files(case: &Case<'_>) -> Option<Cause> {
     let unit: &str = case.part.name();
     let hint: String = format!(
         "a start writes it again; {}",
-        on_node(&own.node, &command("systemctl restart", [unit]))
+        on_node(&node.name, &command("systemctl restart", [unit]))
     );
     let cause = Cause::new(id, format!("{file} {defect}"), hint).about(file);
     Some(cause.repaired_by(Some(Repair::Restart(unit.to_owned()))))

@@ -40,35 +40,35 @@ fn with_cgroupfs(dump: &str) -> Option<&str> {
     (is_runc && value(".options", "SystemdCgroup") != Some("true")).then_some(name)
 }
 
-fn kubelet_uses_systemd(own: &Reading) -> bool {
-    own.kubelet_setting("--cgroup-driver", "cgroupDriver")
+fn kubelet_uses_systemd(node: &Reading) -> bool {
+    node.kubelet_setting("--cgroup-driver", "cgroupDriver")
         .is_some_and(|driver| driver.value == "systemd")
 }
 
 /// With cgroup v1, pods survive the difference.
-fn runtime_in_conflict(own: &Reading) -> Option<&str> {
+fn runtime_in_conflict(node: &Reading) -> Option<&str> {
     let has_v2 = || {
-        own.entry("/sys/fs/cgroup/cgroup.controllers")
+        node.entry("/sys/fs/cgroup/cgroup.controllers")
             .is_some_and(|entry| entry.exists())
     };
-    if own.runtimes() != [CONTAINERD] || !has_v2() || !kubelet_uses_systemd(own) {
+    if node.runtimes() != [CONTAINERD] || !has_v2() || !kubelet_uses_systemd(node) {
         return None;
     }
-    let mut version = own.ask("version", "containerd")?.split(' ');
+    let mut version = node.ask("version", "containerd")?.split(' ');
     if !version.any(|word| word.trim_start_matches('v').starts_with("1.")) {
         return None;
     }
-    with_cgroupfs(own.ask("containerd", &own.configuration(CONTAINERD)?)?)
+    with_cgroupfs(node.ask("containerd", &node.configuration(CONTAINERD)?)?)
 }
 
-pub(crate) fn drivers_differ(own: &Reading) -> bool {
-    runtime_in_conflict(own).is_some()
+pub(crate) fn drivers_differ(node: &Reading) -> bool {
+    runtime_in_conflict(node).is_some()
 }
 
 /// The edit of a file that only disables the CRI, as that of Docker's package. Without that line, the driver is cgroupfs.
 pub(crate) fn instead_of_stub(case: &Case<'_>, file: &str) -> Option<String> {
     let is_stub: bool = own_settings(case, file).all(|setting| setting.key == "disabled_plugins");
-    (is_stub && kubelet_uses_systemd(case.own)).then(|| with_copy(case, file, DEFAULTS))
+    (is_stub && kubelet_uses_systemd(case.node)).then(|| with_copy(case, file, DEFAULTS))
 }
 
 fn own_settings<'a>(case: &'a Case<'_>, file: &'a str) -> impl Iterator<Item = &'a Setting> {
@@ -86,8 +86,8 @@ pub(crate) fn behind_static_pod(case: &Case<'_>) -> Option<Cause> {
 }
 
 fn cause(case: &Case<'_>) -> Option<Cause> {
-    let name: &str = runtime_in_conflict(case.own)?;
-    let (runtime, file): (Case<'_>, String) = (case.about(CONTAINERD), case.own.configuration(CONTAINERD)?);
+    let name: &str = runtime_in_conflict(case.node)?;
+    let (runtime, file): (Case<'_>, String) = (case.about(CONTAINERD), case.node.configuration(CONTAINERD)?);
     let text: &str = "the cgroup driver of the kubelet is systemd, and that of containerd is cgroupfs";
     let cause = |hint: String| Cause::new("cgroup-driver", text, hint);
     let lines: Vec<&Setting> = own_settings(&runtime, &file)
@@ -102,7 +102,7 @@ fn cause(case: &Case<'_>) -> Option<Cause> {
 }
 
 fn add_setting(case: &Case<'_>, file: &str, runtime: &str) -> String {
-    if !case.own.has(file) {
+    if !case.node.has(file) {
         let folder: &str = file.rsplit_once('/').unwrap_or_default().0;
         return then_restart(
             case,

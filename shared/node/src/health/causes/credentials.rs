@@ -62,18 +62,18 @@ impl Reading {
 
 /// Those that the part reads, with their files.
 pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     // A kubelet starts with any certificate for its own port.
-    let needed = inputs(own, case.part)
+    let needed = inputs(node, case.part)
         .into_iter()
         .filter(|input| case.part.is_pod() || !input.setting.key.contains("tls"));
     let files = needed
         .map(|input| input.path)
         .filter(|path| path.ends_with(".crt") || path.ends_with(".pem"));
-    let files = files.chain(own.in_data(Bundle::KUBELET_CERTIFICATE).filter(|_| !case.is_down()));
-    let named = files.filter_map(|path| latest(own.ask("certificates", &path)?.as_bytes()).map(|shown| (path, shown)));
-    let embedded = own.kubeconfig(case.part).and_then(|file| {
-        own.embedded(&file, "client-certificate-data")
+    let files = files.chain(node.in_data(Bundle::KUBELET_CERTIFICATE).filter(|_| !case.is_down()));
+    let named = files.filter_map(|path| latest(node.ask("certificates", &path)?.as_bytes()).map(|shown| (path, shown)));
+    let embedded = node.kubeconfig(case.part).and_then(|file| {
+        node.embedded(&file, "client-certificate-data")
             .map(|shown| (file, shown))
     });
     named.chain(embedded).collect()
@@ -82,7 +82,7 @@ pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
 pub fn expired(case: &Case<'_>) -> Option<Cause> {
     let (file, shown) = certificates(case)
         .into_iter()
-        .find(|(_, shown)| shown.not_after < case.own.now())?;
+        .find(|(_, shown)| shown.not_after < case.node.now())?;
     let is_own: bool = case.part == KUBELET && shown.subject.starts_with("system:node:");
     let text: &str = if is_own {
         "its client certificate has expired"
@@ -91,7 +91,7 @@ pub fn expired(case: &Case<'_>) -> Option<Cause> {
     };
     let of_installer: Option<String> = file
         .starts_with(ETCD_SERVICE.certificates)
-        .then(|| case.own.installer().hint(&[Job::RenewEtcd], &case.own.node))
+        .then(|| case.node.installer().hint(&[Job::RenewEtcd], &case.node.name))
         .flatten();
     let by_hand = || {
         (
@@ -102,7 +102,7 @@ pub fn expired(case: &Case<'_>) -> Option<Cause> {
         )
     };
     let (hint, repair) = renewal(case, &file)
-        .filter(|_| case.own.as_of_kubeadm(&file) != CA)
+        .filter(|_| case.node.as_of_kubeadm(&file) != CA)
         .unwrap_or_else(by_hand);
     let evidence: String = format!(
         "{file} was valid until {}",
@@ -121,30 +121,30 @@ pub(crate) fn is_requested(case: &Case<'_>) -> bool {
     case.part == KUBELET
         && !case.is_down()
         && case
-            .own
+            .node
             .changed(BOOTSTRAP)
-            .is_some_and(|time| case.own.is_recent(time, 120))
+            .is_some_and(|time| case.node.is_recent(time, 120))
 }
 
 /// How a plugin creates this file again. The key of a CA stays on its node.
 pub fn renewal(case: &Case<'_>, file: &str) -> Option<(String, Option<Repair>)> {
-    let own: &Reading = case.own;
-    let repair: String = format!("{} creates it", repair_command(&own.node));
+    let node: &Reading = case.node;
+    let repair: String = format!("{} creates it", repair_command(&node.name));
     let recover: String = format!(
         "with the key of a valid CA on the node, {} issues it",
         plugin("kubectl etcd-status", &["recover"])
     );
-    let usual: String = own.as_of_kubeadm(file);
+    let usual: String = node.as_of_kubeadm(file);
     match usual.as_str() {
-        CA => own
+        CA => node
             .embedded(KUBECONFIG, "certificate-authority-data")
-            .filter(|_| own.is_same_file(file, CA))
+            .filter(|_| node.is_same_file(file, CA))
             .map(|_| (repair, Some(Repair::RestoreCa))),
-        KUBECONFIG | CURRENT if own.static_pods().is_empty() => {
+        KUBECONFIG | CURRENT if node.static_pods().is_empty() => {
             case.with_value("--bootstrap-kubeconfig", BOOTSTRAP)?;
             Some((
                 repair,
-                Some(Repair::Bootstrap(own.server(KUBELET).map(|server| server.value))),
+                Some(Repair::Bootstrap(node.server(KUBELET).map(|server| server.value))),
             ))
         }
         KUBECONFIG | CURRENT => Some((recover, None)),

@@ -26,25 +26,25 @@ const FOLDERS: [&str; 4] = ["/var/lib/kubelet", "/var/lib/etcd", "/var/log/pods"
 const LEAST_BYTES: u64 = 4 << 20;
 const LEAST_INODES: u64 = 16;
 
-fn image_folders(own: &Reading) -> Vec<String> {
-    let settings = own.runtimes().into_iter().flat_map(|part| own.settings(part));
+fn image_folders(node: &Reading) -> Vec<String> {
+    let settings = node.runtimes().into_iter().flat_map(|part| node.settings(part));
     let moved = settings.filter(|setting| ["root", "data-root"].contains(&setting.key.trim_start_matches('-')));
     moved
         .map(|setting| setting.value)
-        .chain(own.in_data(Bundle::IMAGES))
+        .chain(node.in_data(Bundle::IMAGES))
         .chain(IMAGES.map(str::to_owned))
         .collect()
 }
 
-fn disks(own: &Reading) -> Vec<Disk<'_>> {
-    let moved: Option<String> = own.setting(KUBELET, "--root-dir").map(|setting| setting.value);
-    let folders = image_folders(own)
+fn disks(node: &Reading) -> Vec<Disk<'_>> {
+    let moved: Option<String> = node.setting(KUBELET, "--root-dir").map(|setting| setting.value);
+    let folders = image_folders(node)
         .into_iter()
         .chain(moved)
-        .chain(own.in_data("server/db"))
+        .chain(node.in_data("server/db"))
         .chain(FOLDERS.map(str::to_owned));
     folders
-        .filter_map(|folder| own.disk(&folder))
+        .filter_map(|folder| node.disk(&folder))
         .filter(|disk| disk.size > 0)
         .collect()
 }
@@ -64,9 +64,9 @@ fn needs_inodes(disk: &Disk<'_>) -> bool {
 }
 
 /// One that takes no more writes.
-pub(crate) fn failed_disk(own: &Reading) -> Option<Disk<'_>> {
+pub(crate) fn failed_disk(node: &Reading) -> Option<Disk<'_>> {
     let has_failed = |disk: &Disk<'_>| disk.is_read_only || is_out_of_bytes(disk) || is_out_of_inodes(disk);
-    disks(own).into_iter().find(has_failed)
+    disks(node).into_iter().find(has_failed)
 }
 
 fn percent(free: u64, all: u64) -> u64 {
@@ -74,35 +74,35 @@ fn percent(free: u64, all: u64) -> u64 {
 }
 
 pub fn full(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     let fullest = || {
         let left = |disk: &Disk<'_>| percent(disk.free, disk.size).min(percent(disk.free_inodes, disk.inodes));
         // The kubelet keeps the condition for five minutes after its cause.
-        disks(own)
+        disks(node)
             .into_iter()
             .min_by_key(left)
             .filter(|disk| left(disk) < 20 && case.symptom.state == State::DiskPressure)
     };
-    let disk: Disk<'_> = failed_disk(own).or_else(fullest)?;
+    let disk: Disk<'_> = failed_disk(node).or_else(fullest)?;
     let mount: String = quoted(disk.mount);
     if disk.is_read_only {
-        return Some(kernel::read_only(own, &mount, kernel::device_at(own, disk.mount)));
+        return Some(kernel::read_only(node, &mount, kernel::device_at(node, disk.mount)));
     }
-    let has_images: bool = image_folders(own)
+    let has_images: bool = image_folders(node)
         .iter()
-        .filter_map(|folder| own.disk(folder))
+        .filter_map(|folder| node.disk(folder))
         .any(|other| other.mount == disk.mount);
     let pruning: Pruning = case.pruning.cloned().unwrap_or_default();
     let unused: Vec<Image> = has_images
-        .then(|| unused_images(own, &pruning))
+        .then(|| unused_images(node, &pruning))
         .flatten()
         .unwrap_or_default();
     let offer: String = match unused.is_empty() || pruning.is_allowed {
         true => String::new(),
-        false => format!("{}; or ", pruning_step(own, &unused, &pruning)),
+        false => format!("{}; or ", pruning_step(node, &unused, &pruning)),
     };
     let prune: Option<Repair> = (pruning.is_allowed && !unused.is_empty()).then_some(Repair::PruneImages(unused));
-    let usage = |flag: &str| on_node(&own.node, &format!("du -xS {flag} {mount} | sort -h | tail"));
+    let usage = |flag: &str| on_node(&node.name, &format!("du -xS {flag} {mount} | sort -h | tail"));
     if needs_inodes(&disk) {
         let text: String = format!(
             "the disk at {mount} is full: {} of {} inodes are free",
@@ -131,7 +131,7 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
             usage("-h")
         ),
     );
-    let largest = own
+    let largest = node
         .ask("largest", disk.mount)
         .unwrap_or_default()
         .lines()
@@ -151,7 +151,7 @@ fn pruning_step(own: &Reading, unused: &[Image], pruning: &Pruning) -> String {
         is_allowed: true,
         ..pruning.clone()
     };
-    let (flags, node): (Vec<String>, String) = (allowed.flags(), format!("node/{}", own.node));
+    let (flags, node): (Vec<String>, String) = (allowed.flags(), format!("node/{}", own.name));
     let (program, words): (&str, Vec<&str>) = match is_server_down(own) {
         true => ("kubectl etcd-status", vec!["recover"]),
         false => ("kubectl evacuate", vec![&node, "--repair"]),

@@ -7,14 +7,14 @@ use crate::health::{
     Link,
     case::Case,
     parts::{KUBELET, MANIFESTS},
-    settings::{Setting, is_slip},
+    settings::{Setting, is_typo},
     steps::{correct, editor, replace, sed},
 };
 
 pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
-    (case.part.is_pod() && case.is_down() && case.own.has(&case.part.manifest())).then_some(())?;
-    let file: String = case.own.configuration(KUBELET)?;
-    case.own.file(&file).filter(|text| !text.is_empty())?;
+    (case.part.is_pod() && case.is_down() && case.node.has(&case.part.manifest())).then_some(())?;
+    let file: String = case.node.configuration(KUBELET)?;
+    case.node.file(&file).filter(|text| !text.is_empty())?;
     let kubelet: Case<'_> = case.about(KUBELET);
     let cause = |hint: String| {
         Cause::new(
@@ -23,9 +23,9 @@ pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
             hint,
         )
     };
-    if let Some(setting) = case.own.kubelet_setting("--pod-manifest-path", "staticPodPath") {
+    if let Some(setting) = case.node.kubelet_setting("--pod-manifest-path", "staticPodPath") {
         let is_used: bool = case
-            .own
+            .node
             .entry(&format!("{}/{}.yaml", setting.value, case.part.name()))?
             .defect()
             .is_none();
@@ -35,7 +35,7 @@ pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
         match kubelet
             .settings
             .iter()
-            .find(|setting| is_slip(&setting.key, "staticPodPath"))
+            .find(|setting| is_typo(&setting.key, "staticPodPath"))
         {
             Some(setting) => cause(replace(&kubelet, setting, &setting.key, "staticPodPath")).at(setting),
             None => cause(sed(&kubelet, &file, &format!("/^kind:/a staticPodPath: {MANIFESTS}")))
@@ -47,7 +47,7 @@ pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
 
 pub(crate) fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
     let file: String = (case.part.is_pod() && case.is_down()).then(|| case.part.manifest())?;
-    let text: String = format!("{file} {}", case.own.entry(&file)?.defect()?);
+    let text: String = format!("{file} {}", case.node.entry(&file)?.defect()?);
     Some(
         Cause::new("missing-manifest", text, restore(case, &file))
             .about(&file)
@@ -59,28 +59,28 @@ pub(crate) fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
 pub fn empty_configuration(case: &Case<'_>) -> Option<Cause> {
     (case.symptom.link == Link::Runtime && case.is_down()).then_some(())?;
     let file: String = case
-        .own
+        .node
         .configuration(case.part)
-        .filter(|file| case.own.is_blank(file))?;
+        .filter(|file| case.node.is_blank(file))?;
     let error: &String = case.errors().iter().find(|error| error.contains(&file))?;
     let cause = Cause::new("missing-file", format!("{file} is empty"), restore(case, &file));
     Some(cause.showing(error).about(&file))
 }
 
 pub(crate) fn syntax(case: &Case<'_>) -> Option<Cause> {
-    let own = case.own;
+    let node = case.node;
     let manifest: Option<String> = case.part.is_pod().then(|| case.part.manifest());
-    let configuration: Option<String> = own
+    let configuration: Option<String> = node
         .configuration(case.part)
         .filter(|file| file.ends_with(".yaml") || file.ends_with(".json"));
     let mut files = manifest
         .into_iter()
         .chain(configuration)
-        .chain(own.bundle_documents())
+        .chain(node.bundle_documents())
         .filter(|_| case.is_down())
-        .chain(own.kubeconfig(case.part).filter(|_| !own.is_bundle(case.part)));
+        .chain(node.kubeconfig(case.part).filter(|_| !node.is_bundle(case.part)));
     files.find_map(|file| {
-        let content: &str = own.file(&file).filter(|text| !text.trim().is_empty())?;
+        let content: &str = node.file(&file).filter(|text| !text.trim().is_empty())?;
         let (format, line): (&str, usize) = match file.ends_with(".json") {
             // A hidden value has lost its quotes.
             true => (
@@ -120,14 +120,14 @@ fn items(list: &Value) -> impl Iterator<Item = &Value> {
 
 pub fn references(case: &Case<'_>) -> Option<Cause> {
     let pod: Value = if case.part.is_pod() {
-        case.own.document(&case.part.manifest())
+        case.node.document(&case.part.manifest())
     } else {
         Value::Null
     };
     let config: Value = case
-        .own
+        .node
         .kubeconfig(case.part)
-        .map(|file| case.own.document(&file))
+        .map(|file| case.node.document(&file))
         .unwrap_or_default();
     let context: &Value = items(&config["contexts"])
         .find(|one| one["name"] == config["current-context"])
@@ -153,10 +153,10 @@ pub fn references(case: &Case<'_>) -> Option<Cause> {
         let name: &str = name.as_str()?;
         let known: Vec<&str> = items(list).filter_map(|entry| entry["name"].as_str()).collect();
         let setting: &Setting = case.with_value(key, name).filter(|_| !known.contains(&name))?;
-        let similar: Option<&&str> = known.iter().find(|other| is_slip(name, other));
+        let similar: Option<&&str> = known.iter().find(|other| is_typo(name, other));
         let text: String = format!("its file has no {kind} with the name {name}");
         Some(match similar {
-            // Either of the two lines can have the slip.
+            // Either of the two lines can have the typo.
             Some(other) => {
                 let cause = Cause::new(
                     "unknown-name",
@@ -169,11 +169,11 @@ pub fn references(case: &Case<'_>) -> Option<Cause> {
                     .fold(cause, Cause::at)
             }
             None => {
-                let slip = case
+                let typo = case
                     .differences()
                     .iter()
-                    .find(|one| one.is_slip() && one.file == setting.file);
-                let setting: &Setting = slip.and_then(|slip| slip.own.as_ref()).unwrap_or(setting);
+                    .find(|one| one.is_typo() && one.file == setting.file);
+                let setting: &Setting = typo.and_then(|typo| typo.actual.as_ref()).unwrap_or(setting);
                 Cause::new("unknown-name", text, correct(case, setting)).at(setting)
             }
         })

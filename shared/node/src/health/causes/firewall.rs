@@ -19,21 +19,24 @@ pub(crate) fn closed_port(case: &Case<'_>) -> Option<Cause> {
 /// Examines both ends of a connection from the node, or from the machine of the user to it.
 pub(crate) fn on_the_way(case: &Case<'_>, host: &str, port: u16) -> Option<Cause> {
     let is_from_user: bool = case.part == API_SERVER && case.symptom.state == State::CutOff;
-    let is_local: bool = case.own.is_own(host) && !is_from_user;
+    let is_local: bool = case.node.is_own(host) && !is_from_user;
     let server: Option<IpAddr> = host.parse().ok();
     let client: Option<IpAddr> = match (is_from_user, is_local) {
         (true, _) => None,
         (_, true) => server,
-        _ => case.own.main_address().parse().ok(),
+        _ => case.node.main_address().parse().ok(),
     };
     let connection = Connection::new("tcp", client, server, port);
-    let holder: Option<&Reading> = [case.own].into_iter().chain(case.others).find(|node| node.is_own(host));
+    let holder: Option<&Reading> = [case.node]
+        .into_iter()
+        .chain(case.others)
+        .find(|node| node.is_own(host));
     // A closed port needs no firewall to explain it.
     let listening = holder.filter(|node| node.listeners().any(|open| open.port == port));
     if is_local && listening.is_none() {
         return None;
     }
-    let of_client = (!is_from_user).then_some((case.own, End::Client, client));
+    let of_client = (!is_from_user).then_some((case.node, End::Client, client));
     let mut ends = of_client
         .into_iter()
         .chain(listening.map(|node| (node, End::Server, server)));
@@ -48,8 +51,8 @@ pub(crate) fn on_the_way(case: &Case<'_>, host: &str, port: u16) -> Option<Cause
             None if end == End::Server && !is_local => closed_by_manager(node, port, client.map(IpNet::from))?,
             None => return None,
         };
-        let text: String = format!("the firewall of node {} blocks port {port} of {host}", node.node);
-        Some(Cause::new("firewall", text, on_node(&node.node, &line)).showing(&evidence))
+        let text: String = format!("the firewall of node {} blocks port {port} of {host}", node.name);
+        Some(Cause::new("firewall", text, on_node(&node.name, &line)).showing(&evidence))
     })
 }
 

@@ -20,9 +20,9 @@ const LARGE_SKEW: u64 = 120;
 /// A service that already runs can wait half an hour before it asks its server again.
 pub(crate) const SET_CLOCK: &str = "timedatectl set-ntp false && timedatectl set-ntp true";
 
-pub(crate) fn difference_of_clock(own: &Reading) -> Option<String> {
-    let skew: u64 = Some(own.skew.unsigned_abs()).filter(|skew| *skew > LARGE_SKEW)?;
-    let direction: &str = if own.skew > 0 { "ahead of" } else { "behind" };
+pub(crate) fn difference_of_clock(node: &Reading) -> Option<String> {
+    let skew: u64 = Some(node.skew.unsigned_abs()).filter(|skew| *skew > LARGE_SKEW)?;
+    let direction: &str = if node.skew > 0 { "ahead of" } else { "behind" };
     Some(format!(
         "its clock is {} {direction} yours",
         human_duration(Duration::from_secs(skew))
@@ -31,23 +31,23 @@ pub(crate) fn difference_of_clock(own: &Reading) -> Option<String> {
 
 /// A difference matters only if it makes a certificate invalid.
 pub fn clock(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
-    let difference: String = difference_of_clock(own)?;
+    let node: &Reading = case.node;
+    let difference: String = difference_of_clock(node)?;
     let (file, _) = credentials::certificates(case).into_iter().find(|(_, shown)| {
         let valid = shown.not_before..=shown.not_after;
-        !valid.contains(&own.now()) && valid.contains(&own.now().saturating_sub(own.skew))
+        !valid.contains(&node.now()) && valid.contains(&node.now().saturating_sub(node.skew))
     })?;
     let text: String = format!("{difference}, so {file} is not valid there");
-    Some(Cause::new("clock", text, on_node(&own.node, SET_CLOCK)).of_host())
+    Some(Cause::new("clock", text, on_node(&node.name, SET_CLOCK)).of_host())
 }
 
 pub fn name(case: &Case<'_>) -> Option<Cause> {
     (case.part == KUBELET && case.symptom.link >= Link::Access).then_some(())?;
-    let (now, registered) = (case.own.kubelet_name()?, case.own.registered_name()?);
+    let (now, registered) = (case.node.kubelet_name()?, case.node.registered_name()?);
     // A cloud provider chooses the name itself.
-    (now != registered && case.own.setting(KUBELET, "--cloud-provider").is_none()).then_some(())?;
+    (now != registered && case.node.setting(KUBELET, "--cloud-provider").is_none()).then_some(())?;
     let text: String = format!("its name is now {now}, and its certificate is for the node {registered}");
-    Some(match case.own.setting(KUBELET, "--hostname-override") {
+    Some(match case.node.setting(KUBELET, "--hostname-override") {
         Some(setting) => Cause::new("name", text, replace(case, &setting, &setting.value, &registered)).at(&setting),
         None => Cause::new(
             "name",
@@ -62,14 +62,14 @@ pub fn name(case: &Case<'_>) -> Option<Cause> {
 pub fn swap(case: &Case<'_>) -> Option<Cause> {
     (case.part == KUBELET && case.is_down()).then_some(())?;
     // A lost configuration can have allowed it.
-    case.own
+    case.node
         .configuration(KUBELET)
-        .is_none_or(|file| case.own.has(&file))
+        .is_none_or(|file| case.node.has(&file))
         .then_some(())?;
     let line: String =
         format!("swapoff -a; {DISABLE_FSTAB_SWAP}; systemctl mask swap.target; systemctl restart kubelet");
-    let hint: String = on_node(&case.own.node, &line);
-    match case.own.swap() {
+    let hint: String = on_node(&case.node.name, &line);
+    match case.node.swap() {
         Swap::Harmless => None,
         Swap::Removable => Some(Cause::new("swap", "swap is on", hint).repaired_by(Some(Repair::SwapOff))),
         Swap::TooLarge => Some(Cause::new(

@@ -20,9 +20,9 @@ const KILLED: &str = "Out of memory: Kill";
 const OWN_UNITS: [&str; 8] = ["kubelet", "containerd", "docker", "crio", "k3s", "rke2", "etcd", "ssh"];
 
 /// The texts in the log of this boot, with their age in seconds. The latest is the last of its kind.
-fn log(own: &Reading) -> Option<Vec<(i64, &str)>> {
+fn log(node: &Reading) -> Option<Vec<(i64, &str)>> {
     let whole = |time: &str| seconds(time.trim().split('.').next()?);
-    let (lines, uptime) = (own.ask("dmesg", "")?.lines(), whole(own.ask("kernel", "uptime")?)?);
+    let (lines, uptime) = (node.ask("dmesg", "")?.lines(), whole(node.ask("kernel", "uptime")?)?);
     let entries = lines.filter_map(|line| {
         let (time, text) = line.strip_prefix('[')?.split_once("] ")?;
         Some((uptime - whole(time)?, text))
@@ -30,9 +30,9 @@ fn log(own: &Reading) -> Option<Vec<(i64, &str)>> {
     Some(entries.collect())
 }
 
-fn recent<'a>(own: &'a Reading, words: &str, within: i64) -> Option<&'a str> {
+fn recent<'a>(node: &'a Reading, words: &str, within: i64) -> Option<&'a str> {
     let fits = |(age, text): &(i64, &str)| *age <= within && text.contains(words);
-    Some(log(own)?.into_iter().rfind(fits)?.1)
+    Some(log(node)?.into_iter().rfind(fits)?.1)
 }
 
 fn with_line(cause: Cause, line: Option<&str>) -> Cause {
@@ -42,19 +42,19 @@ fn with_line(cause: Cause, line: Option<&str>) -> Cause {
     }
 }
 
-fn last_kill(own: &Reading) -> Option<&str> {
-    recent(own, KILLED, PRESSURE)?.split(" total-vm").next()
+fn last_kill(node: &Reading) -> Option<&str> {
+    recent(node, KILLED, PRESSURE)?.split(" total-vm").next()
 }
 
 pub fn memory(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let own: &Reading = case.node;
     let left: u64 = own.memory("MemAvailable")?;
     let has_pressure: bool = case.symptom.state == State::MemoryPressure;
     if left < LEAST_MEMORY || (has_pressure && left < own.memory("MemTotal")? / ENOUGH_MEMORY) {
         return Some(with_line(lack(own, left), last_kill(own)).of_host());
     }
     let line: &str = has_pressure.then(|| last_kill(own))??;
-    let node: String = format!("node/{}", own.node);
+    let node: String = format!("node/{}", own.name);
     let wait: String = command(
         "kubectl wait --for=condition=MemoryPressure=false --timeout=6m",
         [node.as_str()],
@@ -67,11 +67,15 @@ pub fn memory(case: &Case<'_>) -> Option<Cause> {
     Some(with_line(Cause::new("no-memory", text, hint), Some(line)).of_host())
 }
 
-fn lack(own: &Reading, left: u64) -> Cause {
+fn lack(node: &Reading, left: u64) -> Cause {
     let text: String = format!("only {} of memory are available", human_bytes(left << 10));
-    let look: String = on_node(&own.node, "ps -eo rss,pid,unit,comm --sort=-rss | head");
+    let look: String = on_node(&node.name, "ps -eo rss,pid,unit,comm --sort=-rss | head");
     let cause = Cause::new("no-memory", text, format!("for the largest processes, {look}"));
-    let words: Vec<&str> = own.ask("consumer", "").unwrap_or_default().split_whitespace().collect();
+    let words: Vec<&str> = node
+        .ask("consumer", "")
+        .unwrap_or_default()
+        .split_whitespace()
+        .collect();
     let (Some(size), Some(unit)) = (words.first().and_then(|size| size.parse::<u32>().ok()), words.get(1)) else {
         return cause;
     };
@@ -84,10 +88,10 @@ fn lack(own: &Reading, left: u64) -> Cause {
     // ps shows the outermost unit, so a container cannot choose the name: it is in a scope, or in its runtime.
     let is_service: bool = unit.ends_with(".service") && !OWN_UNITS.iter().any(|name| unit.starts_with(name));
     let is_plain: bool = unit.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)) && !unit.starts_with('-');
-    let has_most: bool = own.memory("MemTotal").is_some_and(|all| size > all / 3);
+    let has_most: bool = node.memory("MemTotal").is_some_and(|all| size > all / 3);
     match is_service && is_plain && has_most {
         true => {
-            let stop: String = on_node(&own.node, &format!("systemctl stop {unit}"));
+            let stop: String = on_node(&node.name, &format!("systemctl stop {unit}"));
             Cause {
                 hint: format!("if you can do without that service, {stop}"),
                 ..cause.showing(&line)
@@ -98,16 +102,16 @@ fn lack(own: &Reading, left: u64) -> Cause {
 }
 
 /// The number of entries, the limit, and the line of the kernel. A full table drops nothing while it has entries to give up.
-pub(crate) fn full_conntrack(own: &Reading) -> Option<(u32, u32, Option<&str>)> {
+pub(crate) fn full_conntrack(node: &Reading) -> Option<(u32, u32, Option<&str>)> {
     let [count, most] = ["count", "max"].map(|name| {
-        let text: &str = own.ask("kernel", &format!("sys/net/netfilter/nf_conntrack_{name}"))?;
+        let text: &str = node.ask("kernel", &format!("sys/net/netfilter/nf_conntrack_{name}"))?;
         text.trim().parse::<u32>().ok()
     });
     let (count, most) = count
         .zip(most)
         .filter(|(count, most)| *most > 0 && *count >= most - most / 10)?;
-    let line: Option<&str> = recent(own, "nf_conntrack: table full", DROPPING);
-    let is_unread: bool = own.has_missed("dmesg");
+    let line: Option<&str> = recent(node, "nf_conntrack: table full", DROPPING);
+    let is_unread: bool = node.has_missed("dmesg");
     (line.is_some() || (is_unread && count >= most)).then_some((count, most, line))
 }
 
@@ -124,22 +128,22 @@ pub fn full_table(node: &str, count: u32, most: u32) -> (String, String) {
 pub fn conntrack(case: &Case<'_>) -> Option<Cause> {
     // It does not explain a program that is stopped or exits.
     (!case.is_down()).then_some(())?;
-    let (count, most, line) = full_conntrack(case.own)?;
-    let (text, hint): (String, String) = full_table(&case.own.node, count, most);
+    let (count, most, line) = full_conntrack(case.node)?;
+    let (text, hint): (String, String) = full_table(&case.node.name, count, most);
     Some(with_line(Cause::new("full-conntrack", text, hint), line).of_host())
 }
 
 /// `mount` is quoted.
-pub fn read_only(own: &Reading, mount: &str, device: Option<&str>) -> Cause {
+pub fn read_only(node: &Reading, mount: &str, device: Option<&str>) -> Cause {
     let text: String = format!("the file system at {mount} is read-only");
     let cause = |advice: &str, line: &str| {
         Cause::new(
             "read-only-disk",
             &text,
-            format!("{advice} {}", on_node(&own.node, line)),
+            format!("{advice} {}", on_node(&node.name, line)),
         )
     };
-    let lines: Vec<(i64, &str)> = log(own).unwrap_or_default();
+    let lines: Vec<(i64, &str)> = log(node).unwrap_or_default();
     let about = |words: &[&str]| {
         let device: &str = device?;
         let has_device = |text: &str| {
@@ -153,8 +157,10 @@ pub fn read_only(own: &Reading, mount: &str, device: Option<&str>) -> Cause {
     let error: Option<&str> =
         about(&["EXT4-fs error", "Shutting down", "forced readonly"]).or_else(|| about(&["Remounting"]));
     // A control plane node needs its quorum checked first, and only ext4 is repaired at boot.
-    let boot_helps: bool =
-        about(&["EXT4-fs"]).is_some() && !has_failed_disk && !own.is_control_plane() && is_checked_at_boot(own, mount);
+    let boot_helps: bool = about(&["EXT4-fs"]).is_some()
+        && !has_failed_disk
+        && !node.is_control_plane()
+        && is_checked_at_boot(node, mount);
     let found: Cause = match error {
         Some(_) if boot_helps => cause(
             "a boot runs fsck, which can ask questions on the console;",
@@ -169,19 +175,19 @@ pub fn read_only(own: &Reading, mount: &str, device: Option<&str>) -> Cause {
 }
 
 /// Its line in fstab has a pass for fsck.
-fn is_checked_at_boot(own: &Reading, mount: &str) -> bool {
-    let lines = own.file("/etc/fstab").unwrap_or_default().lines();
+fn is_checked_at_boot(node: &Reading, mount: &str) -> bool {
+    let lines = node.file("/etc/fstab").unwrap_or_default().lines();
     lines.map(|line| Vec::from_iter(line.split_whitespace())).any(|fields| {
         matches!(fields[..], [source, at, _, _, _, pass] if !source.starts_with('#') && at == mount && pass != "0")
     })
 }
 
 /// The kernel's name of the device that is mounted there: `vda1`, `dm-0`.
-pub(crate) fn device_at<'a>(own: &'a Reading, mount: &str) -> Option<&'a str> {
-    let mut mounts = own
+pub(crate) fn device_at<'a>(node: &'a Reading, mount: &str) -> Option<&'a str> {
+    let mut mounts = node
         .ask("kernel", "mounts")?
         .lines()
         .filter_map(|line| line.split_once(' '));
     let (source, _) = mounts.rfind(|(_, rest)| rest.split(' ').next() == Some(mount))?;
-    own.ask("real", source)?.strip_prefix("/dev/")
+    node.ask("real", source)?.strip_prefix("/dev/")
 }

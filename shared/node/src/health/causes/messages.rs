@@ -10,7 +10,7 @@ use crate::health::{
     chain::State,
     logs,
     parts::KUBELET,
-    settings::{HIDDEN, Setting, is_slip},
+    settings::{HIDDEN, Setting, is_typo},
     steps::{by_reference, correct, log_hint, on_node, plugin, remove, replace, then_restart},
 };
 
@@ -69,10 +69,10 @@ pub fn known(case: &Case<'_>) -> Option<Cause> {
 pub(crate) fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
     (case.part == KUBELET && case.is_down()).then_some(())?;
     let program: Setting = case
-        .own
+        .node
         .setting(KUBELET, "ExecStart")
         .filter(|start| start.value.ends_with("/kubelet"))?;
-    let line: &str = case.own.file(&program.file)?.lines().nth(program.line - 1)?;
+    let line: &str = case.node.file(&program.file)?.lines().nth(program.line - 1)?;
     // Only the last value of each variable in that line is certainly in use.
     let variables = line.split_whitespace().filter_map(|word| word.strip_prefix('$'));
     let used: Vec<&Setting> = variables
@@ -91,7 +91,7 @@ pub(crate) fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
         .map(|flag| flag.text.as_str())
         .collect();
     let said: &str = case
-        .own
+        .node
         .ask("flags", &format!("{} {}", program.value, flags.join(" ")))?;
     explain(case, &Vec::from_iter(said.lines().filter_map(logs::error).take(1)))
 }
@@ -118,20 +118,20 @@ impl Message {
             })
         };
         let has_value = |setting: &Setting| group("value").is_some_and(|value| setting.text.contains(value));
-        let option: Option<Setting> = key.and_then(|key| case.own.option(key));
+        let option: Option<Setting> = key.and_then(|key| case.node.option(key));
         let setting: Option<&Setting> = case
             .settings
             .iter()
             .rfind(|setting| has_key(setting) || has_value(setting))
             .or(option.as_ref());
-        let node: &str = &case.own.node;
+        let node: &str = &case.node.name;
         let filled = |line: &str| {
-            line.replace("KUBELET_CONFIG", &quoted(&case.own.kubelet_config()))
-                .replace("K3S_DATA/", &quoted(&case.own.in_data("").unwrap_or_default()))
+            line.replace("KUBELET_CONFIG", &quoted(&case.node.kubelet_config()))
+                .replace("K3S_DATA/", &quoted(&case.node.in_data("").unwrap_or_default()))
         };
-        let of_k3s: Option<&Step> = self.on_k3s.as_ref().filter(|_| case.own.is_bundle(case.part));
+        let of_k3s: Option<&Step> = self.on_k3s.as_ref().filter(|_| case.node.is_bundle(case.part));
         let hint: String = match of_k3s.unwrap_or(&self.step) {
-            Step::Log => log_hint(case.own, case.part),
+            Step::Log => log_hint(case.node, case.part),
             Step::ForgetNode => format!(
                 "if no other machine has the name {node}, let the server forget the old password: '{}'",
                 command(
@@ -164,11 +164,11 @@ fn removal(case: &Case<'_>, setting: &Setting) -> String {
     let mut differences = case
         .differences()
         .iter()
-        .filter(|one| one.own.as_ref() == Some(setting));
+        .filter(|one| one.actual.as_ref() == Some(setting));
     let is_misspelt: bool = differences.any(|one| {
         one.usual
             .as_ref()
-            .is_some_and(|usual| is_slip(&usual.key, &setting.key))
+            .is_some_and(|usual| is_typo(&usual.key, &setting.key))
     });
     by_reference(case, setting)
         .filter(|_| is_misspelt)
@@ -205,7 +205,7 @@ pub(crate) fn named_setting(case: &Case<'_>) -> Option<Cause> {
         let names = |word: &str| word.len() > 2 && has_word(line, word);
         // Common words, such as `name` or `true`, count only in a setting that differs from a working one.
         let differing = case.differences().iter().find_map(|one| {
-            let own: &Setting = one.own.as_ref()?;
+            let own: &Setting = one.actual.as_ref()?;
             let is_new = |word: &&str| one.usual.as_ref().is_none_or(|usual| !has_word(&usual.text, word));
             let mut words = own.value.split([',', '=']).chain([own.key.as_str()]).filter(is_new);
             words

@@ -12,7 +12,7 @@ use crate::health::{
     chain::State,
     parts::{CA, CONFIG, KUBELET, Part},
     reading::Entry,
-    settings::{Setting, is_slip},
+    settings::{Setting, is_typo},
     steps::{by_reference, correct, editor, on_node, replace, similar_path, then_restart},
     system::authority,
 };
@@ -47,8 +47,8 @@ fn names_input(setting: &Setting) -> bool {
     READ.iter().any(|end| key.ends_with(end)) && !OPTIONAL.iter().any(|part| key.contains(part))
 }
 
-pub fn inputs(own: &Reading, part: Part) -> Vec<Input> {
-    let all: Vec<Setting> = own.settings(part);
+pub fn inputs(node: &Reading, part: Part) -> Vec<Input> {
+    let all: Vec<Setting> = node.settings(part);
     let is_overridden =
         |at: usize| all[at].key != "EnvironmentFile" && all[at + 1..].iter().any(|later| later.key == all[at].key);
     let named = all
@@ -57,7 +57,7 @@ pub fn inputs(own: &Reading, part: Part) -> Vec<Input> {
         .filter(|(at, setting)| names_input(setting) && !is_overridden(*at));
     let each = named.filter_map(|(_, setting)| {
         Some(Input {
-            path: own.on_host(part, setting.path()?)?,
+            path: node.on_host(part, setting.path()?)?,
             setting: setting.clone(),
         })
     });
@@ -68,8 +68,8 @@ pub fn inputs(own: &Reading, part: Part) -> Vec<Input> {
 pub fn files(case: &Case<'_>) -> Option<Cause> {
     // A runtime starts without the files of its registries and handlers.
     let is_runtime_down: bool = case.symptom.link == Link::Runtime && case.is_down();
-    let lenient: Option<String> = case.own.configuration(case.part).filter(|_| is_runtime_down);
-    let needed = inputs(case.own, case.part)
+    let lenient: Option<String> = case.node.configuration(case.part).filter(|_| is_runtime_down);
+    let needed = inputs(case.node, case.part)
         .into_iter()
         .filter(|input| lenient.as_ref() != Some(&input.setting.file));
     let all = needed.filter_map(|input| missing(case, &input.setting, &input.path));
@@ -78,7 +78,7 @@ pub fn files(case: &Case<'_>) -> Option<Cause> {
 
 fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
     let is_program: bool = setting.key == "ExecStart";
-    let defect: &str = match case.own.entry(path)? {
+    let defect: &str = match case.node.entry(path)? {
         Entry::File if is_program => {
             let hint: String = then_restart(case, &command("chmod +x", [path]));
             return Some(Cause::new("missing-file", format!("{path} is not executable"), hint).at(setting));
@@ -96,7 +96,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
     if let Some((hint, repair)) = credentials::renewal(case, path) {
         return (!credentials::is_requested(case)).then(|| cause(hint).about(path).repaired_by(repair));
     }
-    if [CONFIG, CA, case.own.installer().kubelet_config].contains(&case.own.as_of_kubeadm(path).as_str()) {
+    if [CONFIG, CA, case.node.installer().kubelet_config].contains(&case.node.as_of_kubeadm(path).as_str()) {
         return Some(cause(restore(case, path)).about(path).until_join());
     }
     Some(match other_path(case, setting, path) {
@@ -108,19 +108,19 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
 /// The edit, if the setting is more likely wrong than the file.
 pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
     let installed = || {
-        let found: &str = case.own.ask(
+        let found: &str = case.node.ask(
             "program",
             path.rsplit('/').next().filter(|_| setting.key == "ExecStart")?,
         )?;
         (found.starts_with('/') && found != path).then(|| found.to_owned())
     };
     // `ca.key` is no substitute for `sa.key`.
-    let is_free = |other: &String| other.len() != path.len() || !case.own.as_of_kubeadm(other).contains("/pki/");
+    let is_free = |other: &String| other.len() != path.len() || !case.node.as_of_kubeadm(other).contains("/pki/");
     let similar: Option<String> = installed().or_else(|| similar_path(case, path).filter(is_free));
     let has_reference: bool = case
         .differences()
         .iter()
-        .any(|one| one.own.as_ref() == Some(setting) && one.usual.is_some());
+        .any(|one| one.actual.as_ref() == Some(setting) && one.usual.is_some());
     match similar.filter(|_| setting.value.contains(path)) {
         _ if has_reference => by_reference(case, setting),
         Some(other) => Some(format!(
@@ -134,9 +134,9 @@ pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Opti
 /// A flag of a static pod names a path in its container.
 pub fn volumes(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down()).then_some(())?;
-    let own: &Reading = case.own;
-    let pod: Value = own.document(&case.part.manifest());
-    let needed: Vec<Input> = inputs(own, case.part);
+    let node: &Reading = case.node;
+    let pod: Value = node.document(&case.part.manifest());
+    let needed: Vec<Input> = inputs(node, case.part);
     let of_volume = pod["spec"]["volumes"].as_array()?.iter().find_map(|volume| {
         let path: &str = volume["hostPath"]["path"].as_str()?;
         let setting: &Setting = case.with_value("path", path)?;
@@ -144,11 +144,11 @@ pub fn volumes(case: &Case<'_>) -> Option<Cause> {
         let is_required: bool = ["File", "Directory", "Socket"]
             .iter()
             .any(|kind| volume["hostPath"]["type"] == *kind);
-        let is_missing: bool = is_required && own.entry(path)? == Entry::Missing;
+        let is_missing: bool = is_required && node.entry(path)? == Entry::Missing;
         let lacks_input: bool = needed.iter().any(|input| {
             input.path.starts_with(path)
-                && own.entry(&input.path).and_then(Entry::defect).is_some()
-                && own.has(&input.setting.value)
+                && node.entry(&input.path).and_then(Entry::defect).is_some()
+                && node.has(&input.setting.value)
         });
         let hint = || other_path(case, setting, path).unwrap_or_else(|| restore(case, path));
         (is_missing || lacks_input).then(|| {
@@ -171,20 +171,20 @@ fn unmounted(case: &Case<'_>) -> Option<Cause> {
         .find_map(|setting| {
             let path: &str = setting
                 .path()
-                .filter(|path| case.own.on_host(case.part, path).is_none())?;
+                .filter(|path| case.node.on_host(case.part, path).is_none())?;
             case.errors().iter().find(|line| line.contains(path))?;
-            if case.own.entry(path)? == Entry::Missing {
+            if case.node.entry(path)? == Entry::Missing {
                 let hint: String = other_path(case, setting, path).unwrap_or_else(|| correct(case, setting));
                 return Some(Cause::new("missing-file", format!("{path} does not exist"), hint).at(setting));
             }
             let text: String = format!("no volume of its pod has {path}");
-            let slip = case
+            let typo = case
                 .differences()
                 .iter()
-                .find(|one| one.is_slip())
-                .and_then(|one| one.own.as_ref());
-            Some(match slip {
-                Some(slip) => Cause::new("not-mounted", text, correct(case, slip)).at(slip),
+                .find(|one| one.is_typo())
+                .and_then(|one| one.actual.as_ref());
+            Some(match typo {
+                Some(typo) => Cause::new("not-mounted", text, correct(case, typo)).at(typo),
                 None => {
                     let hint: String = format!(
                         "add a hostPath volume and a volumeMount for it; {}",
@@ -198,7 +198,7 @@ fn unmounted(case: &Case<'_>) -> Option<Cause> {
 
 /// The runtime runs, and the socket of the kubelet does not exist.
 pub fn socket(case: &Case<'_>) -> Option<Cause> {
-    let (own, name) = (case.own, case.part.name());
+    let (own, name) = (case.node, case.part.name());
     (["containerd", "crio", "cri-docker"].contains(&name) && case.symptom.state == State::Silent).then_some(())?;
     let wanted: &str = own
         .socket()
@@ -225,7 +225,7 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
     Some(
         match listens.filter(|setting| setting.value.trim_start_matches("/var") != plain) {
             Some(setting) => cause(replace(case, setting, &setting.value, plain)).at(setting),
-            None => cause(on_node(&own.node, &format!("systemctl restart {name}")))
+            None => cause(on_node(&own.name, &format!("systemctl restart {name}")))
                 .repaired_by(Some(Repair::Restart(name.to_owned()))),
         },
     )
@@ -234,8 +234,8 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
 /// The CNI has installed its files in the usual folder, and a setting names an empty one.
 pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
     (case.symptom.link == Link::PodNetwork).then_some(())?;
-    let own: &Reading = case.own;
-    own.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {
+    let node: &Reading = case.node;
+    node.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {
         let case: Case<'_> = case.about(part);
         case.settings.iter().find_map(|setting| {
             let usual: &str = match setting.key.as_str() {
@@ -244,7 +244,7 @@ pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
                 _ => return None,
             };
             let named: &str = setting.path()?;
-            (own.ask("folder", named)?.is_empty() && own.folder(usual).next().is_some()).then(|| {
+            (node.ask("folder", named)?.is_empty() && node.folder(usual).next().is_some()).then(|| {
                 let text: String = format!("{part} looks for the CNI in {named}, and its files are in {usual}");
                 Cause::new("cni-folder", text, replace(&case, setting, named, usual)).at(setting)
             })
@@ -253,11 +253,11 @@ pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn addresses(case: &Case<'_>) -> Option<Cause> {
-    (!case.own.addresses().is_empty()).then_some(())?;
+    (!case.node.addresses().is_empty()).then_some(())?;
     // A kubelet starts with a foreign address, and only fails to report it.
     let matters = |setting: &Setting| {
         case.part.is_pod()
-            || case.own.is_bundle(case.part)
+            || case.node.is_bundle(case.part)
             || (setting.key == "--node-ip" && case.symptom.state == State::NotReporting)
     };
     let is_own = |setting: &&Setting| {
@@ -268,14 +268,14 @@ pub fn addresses(case: &Case<'_>) -> Option<Cause> {
             .value
             .split(',')
             .map(|one| authority(one).map_or_else(|| one.to_owned(), |(host, _)| host));
-        let lost: String = hosts.find(|host| host.parse::<IpAddr>().is_ok() && !case.own.is_own(host))?;
-        let now: String = case.own.main_address();
+        let lost: String = hosts.find(|host| host.parse::<IpAddr>().is_ok() && !case.node.is_own(host))?;
+        let now: String = case.node.main_address();
         let has_moved: bool = case.settings.iter().filter(|other| other.value.contains(&lost)).count() > 1;
         let hint: String = match has_moved {
             true => format!(
 "its certificates and its etcd member have {lost}, so make that its static address; if no other machine has it, this adds it until the next boot, {}",
-on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart {}", quoted(case.own.interface(&now)?), case.own.kubelet().name()))),
-            false if is_slip(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
+on_node(&case.node.name, &format!("ip addr add {lost} dev {} && systemctl restart {}", quoted(case.node.interface(&now)?), case.node.kubelet().name()))),
+            false if is_typo(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
             false => format!(
                 "give the node that address again; or to use {now}, {}",
                 replace(case, setting, &lost, &now)
@@ -294,14 +294,14 @@ on_node(&case.own.node, &format!("ip addr add {lost} dev {} && systemctl restart
 
 /// k3s ends if the interface of its Flannel has no address.
 pub fn interfaces(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
-    let setting: Setting = own.option("flannel-iface").filter(|_| case.is_down())?;
+    let node: &Reading = case.node;
+    let setting: Setting = node.option("flannel-iface").filter(|_| case.is_down())?;
     let is_named = |line: &str| line.split_whitespace().nth(1) == Some(setting.value.as_str());
-    if own.ask("addresses", "")?.lines().any(is_named) {
+    if node.ask("addresses", "")?.lines().any(is_named) {
         return None;
     }
-    let (address, wanted): (String, &str) = (own.main_address(), &setting.value);
-    let other: &str = own.interface(&address)?;
+    let (address, wanted): (String, &str) = (node.main_address(), &setting.value);
+    let other: &str = node.interface(&address)?;
     let hint: String = format!(
         "bring that interface up; or to use {other}, which has {address}, {}",
         replace(case, &setting, wanted, other)

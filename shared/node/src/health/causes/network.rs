@@ -16,16 +16,16 @@ use crate::health::{
 };
 
 pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     let mut wanted: Vec<(String, u16)> = match case.part {
         KUBELET => {
-            let port: Option<u16> = own
+            let port: Option<u16> = node
                 .kubelet_setting("--port", "port")
                 .and_then(|setting| setting.value.parse().ok());
             vec![("*".to_owned(), port.unwrap_or(10250))]
         }
-        part if own.is_bundle(part) => ports_of_bundle(own),
-        part => own.probes(part).iter().filter_map(|url| authority(url)).collect(),
+        part if node.is_bundle(part) => ports_of_bundle(node),
+        part => node.probes(part).iter().filter_map(|url| authority(url)).collect(),
     };
     let urls = case
         .settings
@@ -33,43 +33,43 @@ pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
         .filter(|setting| setting.key.starts_with("--listen-"));
     wanted.extend(urls.flat_map(|setting| setting.value.split(',').filter_map(authority)));
     let is_any = |address: &str| ["*", "::", "0.0.0.0"].contains(&address);
-    let other = own
+    let other = node
         .listeners()
         .filter(|open| {
             wanted.iter().any(|(host, port)| {
                 *port == open.port && (is_any(host) || is_any(open.address) || host == open.address)
             })
         })
-        .find(|open| !own.has_opened(case.part, open))?;
-    Some(used_by(own, &other))
+        .find(|open| !node.has_opened(case.part, open))?;
+    Some(used_by(node, &other))
 }
 
 /// Those of the kubelet and of the API server or its relay. A setting can move them, so an error has to name any other.
-fn ports_of_bundle(own: &Reading) -> Vec<(String, u16)> {
+fn ports_of_bundle(node: &Reading) -> Vec<(String, u16)> {
     let is_moved: bool = ["https-listen-port", "lb-server-port"]
         .iter()
-        .any(|name| own.option(name).is_some());
+        .any(|name| node.option(name).is_some());
     let mut ports: Vec<(&str, u16)> = vec![("*", 10_250)];
     ports.extend((!is_moved).then_some(("127.0.0.1", 6444)));
-    ports.extend((!is_moved && own.is_bundled_server()).then_some(("*", 6443)));
+    ports.extend((!is_moved && node.is_bundled_server()).then_some(("*", 6443)));
     ports.into_iter().map(|(host, port)| (host.to_owned(), port)).collect()
 }
 
-pub fn used_by(own: &Reading, other: &Listener<'_>) -> Cause {
+pub fn used_by(node: &Reading, other: &Listener<'_>) -> Cause {
     let text: String = format!(
         "{} (process {}) uses its port {}",
         other.program, other.process, other.port
     );
     let hint: String = format!(
         "stop that program; for its unit, {}",
-        on_node(&own.node, &format!("systemctl status {}", other.process))
+        on_node(&node.name, &format!("systemctl status {}", other.process))
     );
     Cause::new("port-taken", text, hint)
 }
 
 /// The hosts and ports that the part needs, and that give no answer.
 pub fn unreached(case: &Case<'_>) -> Vec<(String, u16)> {
-    let is_silent = |url: &&str| matches!(case.own.request(url), Some(Err(Failure::NoAnswer(_))));
+    let is_silent = |url: &&str| matches!(case.node.request(url), Some(Err(Failure::NoAnswer(_))));
     let servers = case.settings.iter().filter(|setting| setting.key == "--etcd-servers");
     let of_etcd = servers
         .flat_map(|setting| setting.value.split(',').take(7))
@@ -98,13 +98,13 @@ pub fn name(case: &Case<'_>) -> Option<Cause> {
     /// The exit code of curl.
     const NO_NAME: i32 = 6;
     let url: &String = case.symptom.unreached.as_ref()?;
-    let (host, _) = authority(url).filter(|_| case.own.outcome("url", url).is_some_and(|one| one.code == NO_NAME))?;
+    let (host, _) = authority(url).filter(|_| case.node.outcome("url", url).is_some_and(|one| one.code == NO_NAME))?;
     Some(follow::name::unresolved(case, &host).unwrap_or_else(|| follow::name::unknown(case, &host)))
 }
 
 /// A server that is down looks the same, so another URL has to answer.
 pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let own: &Reading = case.node;
     let (setting, server): (Setting, Part) = match case.part {
         API_SERVER => (
             own.setting(API_SERVER, "--etcd-servers")
@@ -134,24 +134,24 @@ pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
     holder
         .listeners()
         .find(|open| open.port == right && right != port && open.program == server.program())?;
-    let text: String = format!("{server} on node {} listens on port {right}, not {port}", holder.node);
+    let text: String = format!("{server} on node {} listens on port {right}, not {port}", holder.name);
     let hint: String = replace(case, &setting, &format!(":{port}"), &format!(":{right}"));
     Some(
         Cause::new("wrong-server", text, hint)
             .at(&setting)
-            .showing(&format!("on node {}, {own_setting}", holder.node)),
+            .showing(&format!("on node {}, {own_setting}", holder.name)),
     )
 }
 
 /// Another kubelet uses a server that answers here. The own one can be down, so the hint says both.
 pub fn other_server(case: &Case<'_>) -> Option<Cause> {
-    (case.part == case.own.kubelet() && case.symptom.state == State::CutOff).then_some(())?;
-    let (setting, peer): (Setting, &Reading) = (case.own.upstream(KUBELET)?, case.peer()?);
+    (case.part == case.node.kubelet() && case.symptom.state == State::CutOff).then_some(())?;
+    let (setting, peer): (Setting, &Reading) = (case.node.upstream(KUBELET)?, case.peer()?);
     // A proxy on the node, or another control plane node, can be about to start.
-    authority(&setting.value).filter(|(host, _)| !case.own.is_own(host) && !case.own.is_control_plane())?;
+    authority(&setting.value).filter(|(host, _)| !case.node.is_own(host) && !case.node.is_control_plane())?;
     let usual: String = peer.upstream(KUBELET)?.value;
-    case.own.request(&format!("{usual}/livez"))?.ok()?;
-    let text: String = format!("its server does not answer, while {usual} of node {} does", peer.node);
+    case.node.request(&format!("{usual}/livez"))?.ok()?;
+    let text: String = format!("its server does not answer, while {usual} of node {} does", peer.name);
     let hint: String = format!(
         "start that server; or to use the other one, {}",
         replace(case, &setting, &setting.value, &usual)
@@ -168,8 +168,8 @@ pub(crate) fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
         .split(',')
         .all(|url| authority(url).is_some_and(|one| silent.contains(&one)))
         .then_some(())?;
-    let hint: String = match case.own.static_pods().contains(&ETCD) {
-        true if case.own.probes(ETCD).is_empty() || setting.value.contains("//127.0.0.1:2379") => return None,
+    let hint: String = match case.node.static_pods().contains(&ETCD) {
+        true if case.node.probes(ETCD).is_empty() || setting.value.contains("//127.0.0.1:2379") => return None,
         true => correct(case, setting),
         false => {
             let hosts = setting.value.split(',').filter_map(authority);
@@ -184,10 +184,10 @@ pub(crate) fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// The setting that sends the requests of a unit to its API server through a proxy.
-pub(crate) fn proxy_of(own: &Reading, part: Part) -> Option<Setting> {
-    let (host, _) = authority(&own.upstream(part)?.value)
+pub(crate) fn proxy_of(node: &Reading, part: Part) -> Option<Setting> {
+    let (host, _) = authority(&node.upstream(part)?.value)
         .filter(|(host, _)| !["127.0.0.1", "localhost"].contains(&host.as_str()))?;
-    let settings: Vec<Setting> = own.settings_in(&own.start_files(part));
+    let settings: Vec<Setting> = node.settings_in(&node.start_files(part));
     let value = |setting: &Setting, name: &str| {
         let text: String = setting.text.to_ascii_lowercase();
         Some(
@@ -210,11 +210,11 @@ pub(crate) fn proxy_of(own: &Reading, part: Part) -> Option<Setting> {
 }
 
 pub fn proxy(case: &Case<'_>) -> Option<Cause> {
-    let waits: bool = case.symptom.state == State::Starting && case.own.is_bundle(case.part);
+    let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.part);
     let setting: Setting =
-        proxy_of(case.own, case.part).filter(|_| waits || case.symptom.state == State::NotReporting)?;
-    case.own.process(KUBELET).filter(|process| process.age > 20)?;
-    let (host, _) = authority(&case.own.upstream(case.part)?.value)?;
+        proxy_of(case.node, case.part).filter(|_| waits || case.symptom.state == State::NotReporting)?;
+    case.node.process(KUBELET).filter(|process| process.age > 20)?;
+    let (host, _) = authority(&case.node.upstream(case.part)?.value)?;
     let hint: String = format!("add {host} to NO_PROXY; {}", editor(case, &setting.file, setting.line));
     Some(Cause::new("proxy", "it sends its requests for the API server to a proxy", hint).at(&setting))
 }

@@ -22,19 +22,19 @@ pub struct Lost {
 }
 
 /// Only a setting that the running kubelet has read counts.
-pub fn lost_resolver(own: &Reading) -> Option<Lost> {
-    let started: i64 = own.now() - own.process(KUBELET)?.age;
+pub fn lost_resolver(node: &Reading) -> Option<Lost> {
+    let started: i64 = node.now() - node.process(KUBELET)?.age;
     // A bundle chooses its default itself.
-    let configuration: Option<String> = own.configuration(KUBELET).filter(|_| own.bundled().is_none());
-    if own.bundled().is_none() {
-        own.file(configuration.as_ref()?).filter(|text| !text.is_empty())?;
+    let configuration: Option<String> = node.configuration(KUBELET).filter(|_| node.bundled().is_none());
+    if node.bundled().is_none() {
+        node.file(configuration.as_ref()?).filter(|text| !text.is_empty())?;
     }
-    let setting: Option<Setting> = own.resolver_setting();
+    let setting: Option<Setting> = node.resolver_setting();
     let (path, file): (&str, &str) = match &setting {
         Some(setting) => (setting.path()?, &setting.file),
         None => (DEFAULT, configuration.as_ref()?),
     };
-    (own.entry(path)? == Entry::Missing && own.changed(file)? <= started + 1).then(|| Lost {
+    (node.entry(path)? == Entry::Missing && node.changed(file)? <= started + 1).then(|| Lost {
         path: path.to_owned(),
         setting: setting.clone(),
     })
@@ -46,42 +46,42 @@ pub(crate) fn missing_file(case: &Case<'_>) -> Option<Cause> {
     if !needs_sandbox {
         return None;
     }
-    let lost: Lost = lost_resolver(case.own)?;
+    let lost: Lost = lost_resolver(case.node)?;
     let text: String = format!("{}, the resolver file for pods, does not exist", lost.path);
-    let cause = Cause::new("missing-resolver", text, step(&case.about(case.own.kubelet()), &lost));
+    let cause = Cause::new("missing-resolver", text, step(&case.about(case.node.kubelet()), &lost));
     Some(lost.setting.iter().fold(cause, Cause::at).about(&lost.path))
 }
 
 fn step(kubelet: &Case<'_>, Lost { setting, path }: &Lost) -> String {
-    let own: &Reading = kubelet.own;
+    let node: &Reading = kubelet.node;
     // In a pod, a loopback address is that pod itself.
-    let usual: Vec<IpAddr> = own.name_servers(DEFAULT);
+    let usual: Vec<IpAddr> = node.name_servers(DEFAULT);
     let is_usable: bool = !usual.is_empty() && !usual.iter().any(IpAddr::is_loopback);
     let by_setting = setting.as_ref().and_then(|setting| {
         let by_default = || format!("to use {DEFAULT}, {}", replace(kubelet, setting, path, DEFAULT));
         other_path(kubelet, setting, path).or_else(|| is_usable.then(by_default))
     });
     by_setting
-        .or_else(|| start_resolved(own, path))
+        .or_else(|| start_resolved(node, path))
         .or_else(|| servers_of_peer(kubelet, path))
         .unwrap_or_else(|| restore(kubelet, path))
 }
 
 /// The step for a file that systemd-resolved would write.
-pub(crate) fn start_resolved(own: &Reading, path: &str) -> Option<String> {
-    let is_its_file: bool = own.ask("real", path)?.starts_with("/run/systemd/resolve/");
-    let is_stopped: bool = own
+pub(crate) fn start_resolved(node: &Reading, path: &str) -> Option<String> {
+    let is_its_file: bool = node.ask("real", path)?.starts_with("/run/systemd/resolve/");
+    let is_stopped: bool = node
         .unit(RESOLVED)
         .is_some_and(|unit| unit.exists() && !unit.is_active());
     let line: String = format!("systemctl enable --now {RESOLVED}");
     (is_its_file && is_stopped)
-        .then(|| format!("{RESOLVED} writes it, and does not run; {}", on_node(&own.node, &line)))
+        .then(|| format!("{RESOLVED} writes it, and does not run; {}", on_node(&node.name, &line)))
 }
 
 /// The step that gives a file the name servers of another node, if it has none of them. A copy keeps the old content.
 pub(crate) fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
-    let own: Vec<IpAddr> = case.own.name_servers(path);
-    case.own.file(path).filter(|_| upkeep::ui::quoted(path) == path)?;
+    let own: Vec<IpAddr> = case.node.name_servers(path);
+    case.node.file(path).filter(|_| upkeep::ui::quoted(path) == path)?;
     case.others.iter().find_map(|peer| {
         let usual: Vec<IpAddr> = peer.name_servers(path);
         if usual.is_empty() || usual.iter().any(|server| server.is_loopback() || own.contains(server)) {
@@ -91,6 +91,6 @@ pub(crate) fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
         let line: String = format!(
             "f={path}; mkdir -p ${{f%/*}}; cp $f /root/resolv.conf.$(date +%s); printf \"nameserver %s\\n\" {servers} >$f"
         );
-        Some(format!("to use the name servers of node {}, {}", peer.node, on_node(&case.own.node, &line)))
+        Some(format!("to use the name servers of node {}, {}", peer.name, on_node(&case.node.name, &line)))
     })
 }

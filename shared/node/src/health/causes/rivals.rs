@@ -17,16 +17,16 @@ use crate::health::{
 const MOST: usize = 40;
 
 /// The other files that define the same pod with other settings, and those differences.
-pub fn rivals(own: &Reading, part: Part) -> Vec<(String, Vec<Difference>)> {
+pub fn rivals(node: &Reading, part: Part) -> Vec<(String, Vec<Difference>)> {
     let manifest: String = part.manifest();
     let identity = |file: &str| {
-        let pod: Value = own.document(file);
+        let pod: Value = node.document(file);
         Some((
             pod["metadata"]["name"].as_str()?.to_owned(),
             pod["metadata"]["namespace"].clone(),
         ))
     };
-    let files = own
+    let files = node
         .folder(MANIFESTS)
         .take(MOST)
         .map(|name| format!("{MANIFESTS}/{name}"));
@@ -35,8 +35,8 @@ pub fn rivals(own: &Reading, part: Part) -> Vec<(String, Vec<Difference>)> {
     let each = same.filter_map(|file| {
         let differences: Vec<Difference> = compare(
             &file,
-            own.file(&file)?,
-            own.file(&manifest)?,
+            node.file(&file)?,
+            node.file(&manifest)?,
             &format!("{}.yaml", part.name()),
         );
         (!differences.is_empty()).then_some((file, differences))
@@ -58,22 +58,22 @@ pub(crate) fn second_manifest(case: &Case<'_>) -> Option<Cause> {
     if !case.part.is_pod() {
         return None;
     }
-    let all: Vec<(String, Vec<Difference>)> = rivals(case.own, case.part);
+    let all: Vec<(String, Vec<Difference>)> = rivals(case.node, case.part);
     let (file, differences) = all.first()?;
     let arguments: Option<&str> = case
-        .own
+        .node
         .process(case.part)
-        .and_then(|process| case.own.ask("arguments", &process.id.to_string()));
+        .and_then(|process| case.node.ask("arguments", &process.id.to_string()));
     let in_use: Vec<&str> = arguments
         .into_iter()
         .chain(case.errors().iter().map(String::as_str))
         .collect();
     let of_rival = differences
         .iter()
-        .find(|one| shows(&in_use, one.own.as_ref(), one.usual.as_ref()));
+        .find(|one| shows(&in_use, one.actual.as_ref(), one.usual.as_ref()));
     let runs_manifest: bool = differences
         .iter()
-        .any(|one| shows(&in_use, one.usual.as_ref(), one.own.as_ref()));
+        .any(|one| shows(&in_use, one.usual.as_ref(), one.actual.as_ref()));
     let text: String = match of_rival {
         Some(_) => format!("the kubelet runs {file} instead of {}.yaml", case.part.name()),
         // The other rules examine that file.

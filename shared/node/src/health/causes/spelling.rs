@@ -5,7 +5,7 @@ use crate::health::{
     case::Case,
     chain::State,
     parts::FLAGS,
-    settings::{Setting, is_slip},
+    settings::{Setting, is_typo},
     steps::{correct, replace, sed},
 };
 
@@ -39,9 +39,9 @@ const OF_KUBECONFIG: [&str; 14] = [
     "client-key-data",
 ];
 
-/// The known word of which this one is a slip.
+/// The known word of which this one is a typo.
 fn meant(word: &str, known: &[&'static str]) -> Option<&'static str> {
-    let is_near = |right: &&str| is_slip(word, right) && strsim::osa_distance(word, right) == 1;
+    let is_near = |right: &&str| is_typo(word, right) && strsim::osa_distance(word, right) == 1;
     known.iter().copied().find(is_near).filter(|_| !known.contains(&word))
 }
 
@@ -51,14 +51,14 @@ fn cause(wrong: &str, right: &str, hint: String) -> Cause {
 
 pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
     // A bundle waits for ever instead of an exit.
-    let waits: bool = case.symptom.state == State::Starting && case.own.is_bundle(case.part);
+    let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.part);
     let fails: bool = matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni);
     (!case.part.is_pod() && (fails || waits)).then_some(())?;
-    case.own
-        .settings_in(&case.own.start_files(case.part))
+    case.node
+        .settings_in(&case.node.start_files(case.part))
         .into_iter()
         .find_map(|setting| {
-            let line: &str = case.own.file(&setting.file)?.lines().nth(setting.line - 1)?;
+            let line: &str = case.node.file(&setting.file)?.lines().nth(setting.line - 1)?;
             let words = line.split(|c: char| !c.is_ascii_alphanumeric() && !"_-./[]".contains(c));
             let (wrong, right) = words
                 .map(|word| word.trim_start_matches('-'))
@@ -73,9 +73,9 @@ pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
-    (matches!(case.symptom.state, State::Down | State::Rejected) && !case.own.is_bundle(case.part)).then_some(())?;
-    case.own
-        .settings_in(case.own.kubeconfig(case.part).as_slice())
+    (matches!(case.symptom.state, State::Down | State::Rejected) && !case.node.is_bundle(case.part)).then_some(())?;
+    case.node
+        .settings_in(case.node.kubeconfig(case.part).as_slice())
         .iter()
         .find_map(|setting| {
             let right: &str = meant(&setting.key, &OF_KUBECONFIG)?;
@@ -91,9 +91,9 @@ pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
 pub(crate) fn of_flag(case: &Case<'_>) -> Option<Cause> {
     (case.part.is_pod() && case.is_down()).then_some(())?;
     case.differences().iter().find_map(|one| {
-        let (own, usual) = one.own.as_ref().zip(one.usual.as_ref())?;
+        let (own, usual) = one.actual.as_ref().zip(one.usual.as_ref())?;
         // Kubernetes accepts an underscore for a dash.
-        (usual.is_flag() && is_slip(&own.key.replace('_', "-"), &usual.key))
+        (usual.is_flag() && is_typo(&own.key.replace('_', "-"), &usual.key))
             .then(|| cause(&own.key, &usual.key, correct(case, own)).at(own))
     })
 }

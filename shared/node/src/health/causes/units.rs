@@ -15,7 +15,7 @@ pub fn frozen(case: &Case<'_>) -> Option<Cause> {
     let State::Frozen(process) = case.symptom.state else {
         return None;
     };
-    let hint: String = on_node(&case.own.node, &format!("kill -CONT {process}"));
+    let hint: String = on_node(&case.node.name, &format!("kill -CONT {process}"));
     let cause = Cause::new("frozen", format!("a signal has stopped its process {process}"), hint);
     Some(
         cause
@@ -30,7 +30,7 @@ pub fn stopped(case: &Case<'_>) -> Option<Cause> {
     let cause = Cause::new(
         "stopped",
         "",
-        on_node(&case.own.node, &format!("systemctl start {name}")),
+        on_node(&case.node.name, &format!("systemctl start {name}")),
     );
     Some(cause.repaired_by(Some(Repair::Start(name.to_owned()))).until_join())
 }
@@ -39,9 +39,9 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
     let (Part::Unit(name), true) = (case.part, case.is_down()) else {
         return None;
     };
-    let unit = case.own.unit(name)?;
+    let unit = case.node.unit(name)?;
     let file: &str = unit.get("FragmentPath");
-    let install: String = format!("install the package of {name} again on node {}", case.own.node);
+    let install: String = format!("install the package of {name} again on node {}", case.node.name);
     Some(match unit.get("LoadState") {
         "loaded" => return None,
         "not-found" => {
@@ -53,7 +53,7 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
             )
         }
         // systemd takes an empty file as a mask.
-        "masked" if case.own.entry(file)?.defect().is_some() => {
+        "masked" if case.node.entry(file)?.defect().is_some() => {
             Cause::new("no-unit", format!("{file} is empty"), restore(case, file)).about(file)
         }
         "masked" => Cause::new(
@@ -63,10 +63,10 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
         ),
         _ => spelling::in_unit(case).unwrap_or_else(|| {
             let cause = |hint: String| Cause::new("invalid-unit", "systemd rejects its unit", hint);
-            match case.differences().first().and_then(|one| one.own.as_ref()) {
+            match case.differences().first().and_then(|one| one.actual.as_ref()) {
                 Some(setting) => cause(correct(case, setting)).at(setting),
                 None => cause(on_node(
-                    &case.own.node,
+                    &case.node.name,
                     &format!("systemd-analyze verify {name}.service"),
                 )),
             }
@@ -76,16 +76,16 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
 
 /// Such a kubelet runs alone, without an API server.
 pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
-    let files: Vec<String> = case.own.start_files(KUBELET);
-    files.iter().try_for_each(|file| case.own.file(file).map(drop))?;
-    (case.symptom.link >= Link::Kubelet && !case.own.settings_in(&files).iter().any(Setting::is_flag)).then_some(())?;
+    let files: Vec<String> = case.node.start_files(KUBELET);
+    files.iter().try_for_each(|file| case.node.file(file).map(drop))?;
+    (case.symptom.link >= Link::Kubelet && !case.node.settings_in(&files).iter().any(Setting::is_flag)).then_some(())?;
     // A script of the site can add the flags.
-    case.own
+    case.node
         .setting(KUBELET, "ExecStart")
         .filter(|start| start.value.ends_with("/kubelet"))?;
-    let flags: &str = case.own.installer().kubelet_flags;
+    let flags: &str = case.node.installer().kubelet_flags;
     if flags != FLAGS {
-        let text: String = format!("{flags} {}", case.own.entry(flags)?.defect()?);
+        let text: String = format!("{flags} {}", case.node.entry(flags)?.defect()?);
         return Some(Cause::new("missing-file", text, restore(&case.about(KUBELET), flags)).about(flags));
     }
     let of_peer = case.others.iter().flat_map(|other| other.start_files(KUBELET));
@@ -94,7 +94,7 @@ pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
         .chain(of_peer)
         .find(|file| file.ends_with("/10-kubeadm.conf"));
     let hint: String = known.map_or_else(
-        || format!("install the package kubeadm again on node {}", case.own.node),
+        || format!("install the package kubeadm again on node {}", case.node.name),
         |file| restore(&case.about(KUBELET), &file),
     );
     Some(Cause::new(
@@ -105,18 +105,18 @@ pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
-    let own = case.own;
+    let node = case.node;
     let is_reset: bool = case.part == KUBELET
-        && [&own.kubelet_config(), KUBECONFIG]
+        && [&node.kubelet_config(), KUBECONFIG]
             .iter()
-            .all(|file| own.entry(file) == Some(Entry::Missing));
+            .all(|file| node.entry(file) == Some(Entry::Missing));
     case.with_value("--kubeconfig", KUBECONFIG).filter(|_| is_reset)?;
     // A join needs the program too.
-    own.setting(KUBELET, "ExecStart")
-        .filter(|start| own.has(&start.value))?;
+    node.setting(KUBELET, "ExecStart")
+        .filter(|start| node.has(&start.value))?;
     let hint: String = format!(
         "to join it: {}",
-        plugin("kubectl evacuate", &[&format!("node/{}", own.node), "--rejoin"])
+        plugin("kubectl evacuate", &[&format!("node/{}", node.name), "--rejoin"])
     );
     Some(
         Cause::new(
@@ -132,7 +132,7 @@ pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
 pub(crate) fn lost_flags(case: &Case<'_>) -> Option<Cause> {
     (case.part == KUBELET && matches!(case.symptom.state, State::Down | State::IgnoresCni)).then_some(())?;
     case.with_value("EnvironmentFile", &format!("-{FLAGS}"))?;
-    let text: String = format!("{FLAGS} {}", case.own.entry(FLAGS)?.defect()?);
+    let text: String = format!("{FLAGS} {}", case.node.entry(FLAGS)?.defect()?);
     Some(
         Cause::new("missing-file", text, restore(case, FLAGS))
             .about(FLAGS)
@@ -158,21 +158,21 @@ pub(crate) fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
 /// The hint changes the kubelet, because a restart of Docker ends its containers.
 pub fn cgroup_driver(case: &Case<'_>) -> Option<Cause> {
     let docker = Part::Unit("docker");
-    (case.part == KUBELET && case.is_down() && case.own.runtimes().last() == Some(&docker)).then_some(())?;
-    case.own.process(docker)?;
+    (case.part == KUBELET && case.is_down() && case.node.runtimes().last() == Some(&docker)).then_some(())?;
+    case.node.process(docker)?;
     let wanted: &str = case
-        .own
+        .node
         .outcome("docker", "")
         .filter(|answer| answer.code == 0)?
         .text
         .lines()
         .last()?;
-    let setting: Setting = case.own.kubelet_setting("--cgroup-driver", "cgroupDriver")?;
+    let setting: Setting = case.node.kubelet_setting("--cgroup-driver", "cgroupDriver")?;
     (["systemd", "cgroupfs"].contains(&wanted) && setting.value != wanted).then_some(())?;
     let text: String = format!("its cgroup driver is {}, and that of Docker is {wanted}", setting.value);
     let cause: Cause = Cause::new("cgroup-driver", text, replace(case, &setting, &setting.value, wanted)).at(&setting);
     let of_docker = case
-        .own
+        .node
         .settings(docker)
         .into_iter()
         .filter(|setting| setting.text.contains("cgroupdriver"));

@@ -13,8 +13,8 @@ const FREELIST: [u64; 1] = [16];
 struct Head(Vec<u8>);
 
 impl Head {
-    fn read(own: &Reading, path: &str, offset: u64) -> Option<Self> {
-        let words = own.ask("bytes", &format!("{offset} {path}"))?.split_whitespace();
+    fn read(node: &Reading, path: &str, offset: u64) -> Option<Self> {
+        let words = node.ask("bytes", &format!("{offset} {path}"))?.split_whitespace();
         let bytes: Vec<u8> = words.filter_map(|word| u8::from_str_radix(word, 16).ok()).collect();
         (bytes.len() == 80).then_some(Self(bytes))
     }
@@ -32,19 +32,19 @@ impl Head {
 }
 
 /// It follows the path. While the program runs, only the meta pages stay in their places.
-pub fn defect(own: &Reading, path: &str, is_in_use: bool) -> Option<&'static str> {
+pub fn defect(node: &Reading, path: &str, is_in_use: bool) -> Option<&'static str> {
     // bbolt fills an empty file.
-    let size: u64 = own.size(path).filter(|size| *size > 0)?;
+    let size: u64 = node.size(path).filter(|size| *size > 0)?;
     if size < 2 * USUAL_PAGE {
         return Some("is cut off");
     }
-    let first: Head = Head::read(own, path, 0)?;
+    let first: Head = Head::read(node, path, 0)?;
     let page: u64 = if first.is_meta() {
         first.number(24, 4)
     } else {
         USUAL_PAGE
     };
-    let metas = [first, Head::read(own, path, page)?].into_iter().filter(Head::is_meta);
+    let metas = [first, Head::read(node, path, page)?].into_iter().filter(Head::is_meta);
     let Some(meta) = metas.max_by_key(|meta| meta.number(64, 8)) else {
         return Some("has no valid first pages");
     };
@@ -55,7 +55,7 @@ pub fn defect(own: &Reading, path: &str, is_in_use: bool) -> Option<&'static str
         return Some("is cut off");
     }
     let is_wrong = |id: u64, flags: &[u64]| {
-        Head::read(own, path, id.saturating_mul(page))
+        Head::read(node, path, id.saturating_mul(page))
             .is_some_and(|head| head.number(0, 8) != id || !flags.contains(&head.number(8, 2)))
     };
     let (root, freelist): (u64, u64) = (meta.number(32, 8), meta.number(48, 8));

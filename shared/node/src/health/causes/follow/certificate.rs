@@ -18,7 +18,7 @@ pub fn unfit(case: &Case<'_>, host: Option<&str>) -> Option<Cause> {
         let text: String = format!("the certificate of its server is not valid for {host}");
         return Some(Cause::new("certificate-name", text, correct(case, setting)).at(setting));
     }
-    let mut files = inputs(case.own, case.part)
+    let mut files = inputs(case.node, case.part)
         .into_iter()
         .filter(|input| {
             (input.path.ends_with(".crt") || input.path.ends_with(".pem")) && quoted(&input.path) == input.path
@@ -36,8 +36,8 @@ fn certificates(node: &Reading, path: &str) -> Option<Vec<Shown>> {
 
 /// The next diagnosis has the step for a missing one.
 fn unreadable(case: &Case<'_>, path: &str) -> Option<Cause> {
-    let step: String = on_node(&case.own.node, &format!("mv {path} {path}.damaged"));
-    (case.own.has(path) && certificates(case.own, path)?.is_empty()).then(|| {
+    let step: String = on_node(&case.node.name, &format!("mv {path} {path}.damaged"));
+    (case.node.has(path) && certificates(case.node, path)?.is_empty()).then(|| {
         let hint: String = format!("set it aside, {step}; the next run then says how it returns");
         Cause::new("damaged-certificate", format!("{path} has no valid certificate"), hint)
     })
@@ -46,20 +46,20 @@ fn unreadable(case: &Case<'_>, path: &str) -> Option<Cause> {
 /// All nodes of a cluster have the same CAs.
 fn other_authority(case: &Case<'_>, path: &str) -> Option<Cause> {
     let peer: &Reading = case.peer().filter(|_| path.ends_with("ca.crt"))?;
-    let (own, usual) = (certificates(case.own, path), certificates(peer, path));
+    let (own, usual) = (certificates(case.node, path), certificates(peer, path));
     let (own, usual) = own.zip(usual)?;
     if usual.is_empty() || usual.iter().any(|one| own.iter().any(|other| other.der == one.der)) {
         return None;
     }
-    let (there, here) = (&peer.login, &case.own.login);
+    let (there, here) = (&peer.login, &case.node.login);
     let hint: String = format!(
         "if that of node {} is right, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && \
          {here}install -bm644 /dev/stdin {path} <$f && {here}systemctl restart kubelet'",
-        peer.node
+        peer.name
     );
     Some(Cause::new(
         "other-ca",
-        format!("{path} is another CA than that of node {}", peer.node),
+        format!("{path} is another CA than that of node {}", peer.name),
         hint,
     ))
 }

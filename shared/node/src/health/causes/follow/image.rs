@@ -27,12 +27,12 @@ fn short_name(reference: &str) -> &str {
 
 /// Nothing if no node has a substitute: then the rest of the error says why the pull fails.
 pub fn missing(case: &Case<'_>, reference: &str) -> Option<Cause> {
-    let own: &Reading = case.own;
-    let images: Images = own.images().filter(|images| !has(images, reference))?;
+    let node: &Reading = case.node;
+    let images: Images = node.images().filter(|images| !has(images, reference))?;
     let is_pause: bool = short_name(reference) == "pause";
     let mut owners = [case.part]
         .into_iter()
-        .chain(own.runtimes())
+        .chain(node.runtimes())
         .map(|part| case.about(part));
     let named: Option<(Setting, Case<'_>)> = owners.find_map(|owner| {
         let setting: Setting = owner
@@ -63,7 +63,7 @@ pub fn missing(case: &Case<'_>, reference: &str) -> Option<Cause> {
 }
 
 fn from_peer(case: &Case<'_>, reference: &str) -> Option<String> {
-    let runtime: &str = case.own.runtimes().last()?.name();
+    let runtime: &str = case.node.runtimes().last()?.name();
     let is_holder = |peer: &&Reading| {
         peer.runtimes().last().is_some_and(|part| part.name() == runtime)
             && peer.images().is_some_and(|images| has(&images, reference))
@@ -76,6 +76,6 @@ fn from_peer(case: &Case<'_>, reference: &str) -> Option<String> {
     };
     Some(format!(
         "to copy it from node {}, on this machine: '{}{save} {reference} | {}{load}'",
-        peer.node, peer.login, case.own.login
+        peer.name, peer.login, case.node.login
     ))
 }

@@ -43,14 +43,14 @@ pub struct Followed {
 }
 
 /// For an error that another diagnosis has found. `others` are working nodes.
-pub fn follow(own: &Reading, others: &[Reading], error: &str, speaker: Speaker) -> Option<Followed> {
+pub fn follow(node: &Reading, others: &[Reading], error: &str, speaker: Speaker) -> Option<Followed> {
     let is_visible = |thing: &Named| match thing {
         Named::Image(_) => true,
         Named::Name(_) | Named::Address(..) | Named::TakenPort(_) => speaker != Speaker::Pod,
         Named::Path(_) | Named::Permission(_) | Named::Certificate(_) | Named::State(_) => speaker == Speaker::Node,
     };
-    let symptom = Symptom::new(Link::PodNetwork, own.kubelet(), State::Unfit, "").saying(error);
-    let case = Case::new(own, others, &symptom);
+    let symptom = Symptom::new(Link::PodNetwork, node.kubelet(), State::Unfit, "").saying(error);
+    let case = Case::new(node, others, &symptom);
     let mut things = named(error).into_iter().filter(is_visible);
     let Cause {
         text, evidence, hint, ..
@@ -79,7 +79,7 @@ fn first(case: &Case<'_>, is_wanted: fn(&Named) -> bool) -> Option<Cause> {
 }
 
 fn examine(case: &Case<'_>, thing: &Named) -> Option<Cause> {
-    let on_host = |path: &str| case.own.on_host(case.part, path);
+    let on_host = |path: &str| case.node.on_host(case.part, path);
     match thing {
         Named::Image(reference) => image::missing(case, reference),
         Named::Name(host) => name::unresolved(case, host),
@@ -87,9 +87,9 @@ fn examine(case: &Case<'_>, thing: &Named) -> Option<Cause> {
             route::missing(case, *address).or_else(|| firewall::on_the_way(case, &address.to_string(), *port))
         }
         Named::TakenPort(port) => {
-            let mut open = case.own.listeners();
-            let other = open.find(|open| open.port == *port && !case.own.has_opened(case.part, open))?;
-            Some(network::used_by(case.own, &other))
+            let mut open = case.node.listeners();
+            let other = open.find(|open| open.port == *port && !case.node.has_opened(case.part, open))?;
+            Some(network::used_by(case.node, &other))
         }
         Named::Certificate(host) => certificate::unfit(case, host.as_deref()),
         Named::Path(path) => path::missing(case, path, &on_host(path)?),

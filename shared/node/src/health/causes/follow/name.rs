@@ -28,11 +28,11 @@ fn cause(name: &str, hint: String) -> Cause {
 }
 
 pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let own: &Reading = case.node;
     if !is_plain(name) || own.file("/etc/hosts").is_none() || in_hosts(own, name).is_some() {
         return None;
     }
-    let add = |address: &str| on_node(&own.node, &format!("echo {address} {name} >>/etc/hosts"));
+    let add = |address: &str| on_node(&own.name, &format!("echo {address} {name} >>/etc/hosts"));
     let of_hosts = || {
         case.others.iter().find_map(|peer| {
             let address: IpAddr = in_hosts(peer, name)?;
@@ -41,7 +41,7 @@ pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
             } else {
                 address.to_string()
             };
-            Some(format!("/etc/hosts of node {} has it; {}", peer.node, add(&address)))
+            Some(format!("/etc/hosts of node {} has it; {}", peer.name, add(&address)))
         })
     };
     // No comparison helps if all nodes have lost the name.
@@ -49,7 +49,7 @@ pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
         let holder: &Reading = [own].into_iter().chain(case.others).find(|node| serves(node, name))?;
         Some(format!(
             "restore the name in your DNS; the API server of node {} has a certificate for it, so meanwhile, {}",
-            holder.node,
+            holder.name,
             add(&holder.main_address())
         ))
     };
@@ -62,7 +62,7 @@ pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
 
 /// Without a known address.
 pub fn unknown(case: &Case<'_>, name: &str) -> Cause {
-    let look: String = on_node(&case.own.node, &format!("cat {DEFAULT} /etc/hosts"));
+    let look: String = on_node(&case.node.name, &format!("cat {DEFAULT} /etc/hosts"));
     cause(
         name,
         format!("add the name to your DNS or to /etc/hosts; for the name servers, {look}"),

@@ -8,51 +8,79 @@ use crate::health::{
     steps::{correct, then_restart},
 };
 
-/// `named` is the path as the program has it. Programs also try paths that need not exist, so a setting, a link or a
-/// working node has to show that it belongs there.
+/// The cause, if a path that an error names is missing and belongs there. Programs also try paths that need not exist,
+/// so a setting, a symbolic link or a working node has to show that.
+///
+/// `named` is the path as the program sees it, and `path` the same on the node. What is unread shows nothing.
 pub fn missing(case: &Case<'_>, named: &str, path: &str) -> Option<Cause> {
-    let own: &Reading = case.own;
-    if own.entry(path)? != Entry::Missing {
+    if case.node.entry(path) != Some(Entry::Missing) {
         return None;
     }
-    if resolver::lost_resolver(own).is_some_and(|lost| lost.path == path) {
+    if resolver::lost_resolver(case.node).is_some_and(|lost| lost.path == path) {
         return resolver::missing_file(case);
     }
-    let cause = |text: String, hint: String| Cause::new("missing-file", text, hint).about(path);
-    let mut parts = [case.part].into_iter().chain(own.runtimes()).chain([own.kubelet()]);
-    let of_setting = parts.find_map(|part| {
-        let owner: Case<'_> = case.about(part);
-        let setting = owner.settings.iter().rfind(|setting| setting.path() == Some(named))?;
-        let hint: String = other_path(&owner, setting, named).unwrap_or_else(|| match holder(case, path) {
-            Some(peer) => step(&owner, peer, path),
-            None => format!("restore it, or change the setting; {}", correct(&owner, setting)),
-        });
-        Some(cause(format!("{path} does not exist"), hint).at(setting))
-    });
-    of_setting.or_else(|| match own.ask("link", path)? {
-        "" => Some(cause(
-            format!("{path} does not exist"),
-            step(case, holder(case, path)?, path),
-        )),
-        target => Some(cause(
-            format!("{path} is a link to {target}, which does not exist"),
-            restore(case, own.ask("real", path)?),
-        )),
-    })
+    if let Some(cause) = named_by_setting(case, named, path) {
+        return Some(cause);
+    }
+    match case.node.ask("link", path) {
+        None => None,
+        Some("") => only_on_another_node(case, path),
+        Some(target) => broken_link(case, path, target),
+    }
 }
 
-fn holder<'a>(case: &Case<'a>, path: &str) -> Option<&'a Reading> {
+/// A setting of the broken part, of the runtime or of the kubelet names the path.
+fn named_by_setting(case: &Case<'_>, named: &str, path: &str) -> Option<Cause> {
+    for part in [case.part]
+        .into_iter()
+        .chain(case.node.runtimes())
+        .chain([case.node.kubelet()])
+    {
+        let owner: Case<'_> = case.about(part);
+        let Some(setting) = owner.settings.iter().rfind(|setting| setting.path() == Some(named)) else {
+            continue;
+        };
+        let hint: String = other_path(&owner, setting, named).unwrap_or_else(|| match peer_with(case, path) {
+            Some(peer) => copy_hint(&owner, peer, path),
+            None => format!("restore it, or change the setting; {}", correct(&owner, setting)),
+        });
+        return Some(cause(path, format!("{path} does not exist"), hint).at(setting));
+    }
+    None
+}
+
+fn only_on_another_node(case: &Case<'_>, path: &str) -> Option<Cause> {
+    let peer: &Reading = peer_with(case, path)?;
+    Some(cause(
+        path,
+        format!("{path} does not exist"),
+        copy_hint(case, peer, path),
+    ))
+}
+
+fn broken_link(case: &Case<'_>, path: &str, target: &str) -> Option<Cause> {
+    let resolved: &str = case.node.ask("real", path)?;
+    let text: String = format!("{path} is a link to {target}, which does not exist");
+    Some(cause(path, text, restore(case, resolved)))
+}
+
+fn cause(path: &str, text: String, hint: String) -> Cause {
+    Cause::new("missing-file", text, hint).about(path)
+}
+
+/// A working node that has this path.
+fn peer_with<'a>(case: &Case<'a>, path: &str) -> Option<&'a Reading> {
     case.others.iter().find(|other| other.has(path))
 }
 
-/// A program is the same on all nodes. Another file can have a secret, or belong to its node.
-fn step(case: &Case<'_>, peer: &Reading, path: &str) -> String {
-    let (there, here) = (&peer.login, &case.own.login);
+/// Only folders and programs are copied, because they are the same on all nodes. Another file can have a secret, or belong to its node.
+fn copy_hint(case: &Case<'_>, peer: &Reading, path: &str) -> String {
+    let (there, here) = (&peer.login, &case.node.login);
     match (peer.entry(path), peer.mode(path)) {
         (Some(Entry::Folder), Some(mode)) => then_restart(case, &format!("install -d -m {mode} {path}")),
         (Some(Entry::Program), _) if path.contains("bin/") => format!(
             "to copy it from node {}, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && {here}install -D /dev/stdin {path} <$f'",
-            peer.node
+            peer.name
         ),
         _ => restore(case, path),
     }

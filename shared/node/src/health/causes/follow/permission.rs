@@ -9,9 +9,9 @@ use crate::health::{
 };
 
 pub fn denied(case: &Case<'_>, named: &str) -> Option<Cause> {
-    let own: &Reading = case.own;
+    let node: &Reading = case.node;
     // A new file needs its folder.
-    let path: &str = match own.entry(named)? {
+    let path: &str = match node.entry(named)? {
         Entry::Missing => named.rsplit_once('/')?.0,
         _ => named,
     };
@@ -22,9 +22,9 @@ pub fn denied(case: &Case<'_>, named: &str) -> Option<Cause> {
 
 /// Each reason has its text, and the command that ends it.
 fn read_only(case: &Case<'_>, path: &str) -> Option<(String, String)> {
-    let is_flagged: bool = case.own.ask("attributes", path).is_some_and(is_immutable);
+    let is_flagged: bool = case.node.ask("attributes", path).is_some_and(is_immutable);
     let mount: &str = case
-        .own
+        .node
         .disk(path)
         .filter(|disk| disk.is_read_only && !is_flagged)?
         .mount;
@@ -44,32 +44,32 @@ fn is_immutable(attributes: &str) -> bool {
 }
 
 fn immutable(case: &Case<'_>, path: &str) -> Option<(String, String)> {
-    is_immutable(case.own.ask("attributes", path)?)
+    is_immutable(case.node.ask("attributes", path)?)
         .then(|| (format!("{path} is immutable"), format!("chattr -i {path}")))
 }
 
 fn other_mode(case: &Case<'_>, path: &str) -> Option<(String, String)> {
-    let own: &str = case.own.mode(path)?;
+    let own: &str = case.node.mode(path)?;
     let usual = case
         .others
         .iter()
         .find_map(|peer| Some((peer, peer.mode(path).filter(|mode| *mode != own)?)));
     match usual {
         Some((peer, mode)) => Some((
-            format!("{path} has the mode {own}; on node {}, it has {mode}", peer.node),
+            format!("{path} has the mode {own}; on node {}, it has {mode}", peer.name),
             format!("chmod {mode} {path}"),
         )),
-        None => (case.own.entry(path)? == Entry::File && path.contains("bin/"))
+        None => (case.node.entry(path)? == Entry::File && path.contains("bin/"))
             .then(|| (format!("{path} is not executable"), format!("chmod +x {path}"))),
     }
 }
 
 fn other_owner(case: &Case<'_>, path: &str) -> Option<(String, String)> {
     let peer: &Reading = case.peer()?;
-    let (own, usual) = (case.own.ask("owner", path), peer.ask("owner", path));
+    let (own, usual) = (case.node.ask("owner", path), peer.ask("owner", path));
     let (own, usual) = own.zip(usual).filter(|(own, usual)| own != usual)?;
     Some((
-        format!("{path} belongs to {own}; on node {}, it belongs to {usual}", peer.node),
+        format!("{path} belongs to {own}; on node {}, it belongs to {usual}", peer.name),
         format!("chown {usual} {path}"),
     ))
 }

@@ -9,39 +9,48 @@ use crate::health::{
     steps::{is_plain, on_node},
 };
 
-const BARRIERS: [&str; 3] = ["blackhole ", "unreachable ", "prohibit "];
+/// The types of routes that discard packets.
+const REJECTING: [&str; 3] = ["blackhole ", "unreachable ", "prohibit "];
 
+/// The cause, if `ip route get` fails for an address that an error names. What is unread shows nothing.
 pub fn missing(case: &Case<'_>, address: IpAddr) -> Option<Cause> {
-    let (own, host): (&Reading, String) = (case.own, address.to_string());
-    let failure = own.outcome("route", &host).filter(|outcome| outcome.code != 0)?;
-    let cause = |hint: String| Cause::new("no-route", format!("the node has no route to {host}"), hint);
-    let is_barrier = |line: &&str| BARRIERS.iter().any(|kind| line.starts_with(kind)) && is_plain(line);
-    if let Some(route) = own.ask("routes", &host)?.lines().map(str::trim).rfind(is_barrier) {
-        return Some(cause(on_node(&own.node, &format!("ip route del {route}"))).showing(route));
+    let host: String = address.to_string();
+    let lookup = case.node.outcome("route", &host)?;
+    if lookup.code == 0 {
+        return None;
     }
-    let of_peer: Option<String> = case.others.iter().find_map(|peer| {
-        let line: String = format!("ip route add {}", usable_route(own, peer, &host)?);
-        Some(format!(
-            "node {} has one; until the next boot, {}",
-            peer.node,
-            on_node(&own.node, &line)
-        ))
-    });
-    let by_hand = || {
-        format!(
-            "restore its route or interface; {}",
-            on_node(&own.node, "ip route; ip -br addr")
-        )
+    let routes: &str = case.node.ask("routes", &host)?;
+    let (hint, evidence): (String, &str) = match rejecting_route(routes) {
+        Some(route) => (on_node(&case.node.name, &format!("ip route del {route}")), route),
+        None => (new_route_hint(case, &host), lookup.text),
     };
-    Some(cause(of_peer.unwrap_or_else(by_hand)).showing(failure.text))
+    Some(Cause::new("no-route", format!("the node has no route to {host}"), hint).showing(evidence))
+}
+
+/// The most specific one, if it is safe to put into a command.
+fn rejecting_route(routes: &str) -> Option<&str> {
+    let rejects = |route: &&str| REJECTING.iter().any(|kind| route.starts_with(kind)) && is_plain(route);
+    routes.lines().map(str::trim).rfind(rejects)
+}
+
+/// Adds the route of a working node, or else shows what the node has.
+fn new_route_hint(case: &Case<'_>, host: &str) -> String {
+    let here = |command: &str| on_node(&case.node.name, command);
+    for peer in case.others {
+        if let Some(route) = usable_route(case.node, peer, host) {
+            let add: String = here(&format!("ip route add {route}"));
+            return format!("node {} has one; until the next boot, {add}", peer.name);
+        }
+    }
+    format!("restore its route or interface; {}", here("ip route; ip -br addr"))
 }
 
 /// The most specific route of another node, if its gateway is a neighbour here too.
-fn usable_route(own: &Reading, peer: &Reading, host: &str) -> Option<String> {
+fn usable_route(node: &Reading, peer: &Reading, host: &str) -> Option<String> {
     let line: &str = peer.ask("routes", host)?.lines().last()?;
     let [to, "via", gateway, ..] = Vec::from_iter(line.split(' '))[..] else {
         return None;
     };
-    let way = own.outcome("route", &gateway.parse::<IpAddr>().ok()?.to_string())?;
+    let way = node.outcome("route", &gateway.parse::<IpAddr>().ok()?.to_string())?;
     (way.code == 0 && !way.text.contains(" via ") && is_plain(to)).then(|| format!("{to} via {gateway}"))
 }

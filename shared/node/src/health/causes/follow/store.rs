@@ -37,7 +37,7 @@ const DATABASES: [Database; 5] = [
 const CONTRADICTION: &str = "failed to recover state";
 
 fn folder(case: &Case<'_>) -> String {
-    if let Some(folder) = case.own.in_data(Bundle::IMAGES) {
+    if let Some(folder) = case.node.in_data(Bundle::IMAGES) {
         return folder;
     }
     let mut roots = case
@@ -56,16 +56,16 @@ pub fn damaged(case: &Case<'_>) -> Option<Cause> {
     let is_in_use: bool = (link, state) != (Link::Runtime, &State::Down);
     let starts_no_pod: bool = link == Link::PodNetwork || (case.part.is_pod() && case.is_down());
     match (link, state) {
-        (_, State::Down) if case.own.is_bundle(case.part) => damaged_database(case, false),
+        (_, State::Down) if case.node.is_bundle(case.part) => damaged_database(case, false),
         (Link::Runtime, State::Down | State::Silent) => damaged_database(case, is_in_use),
-        _ if starts_no_pod => damaged_database(&case.about(case.own.runtime()?), is_in_use),
+        _ if starts_no_pod => damaged_database(&case.about(case.node.runtime()?), is_in_use),
         _ => None,
     }
 }
 
 fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
-    let own: &Reading = case.own;
-    let unit: &str = if own.is_bundle(case.part) {
+    let node: &Reading = case.node;
+    let unit: &str = if node.is_bundle(case.part) {
         "containerd"
     } else {
         case.part.name()
@@ -74,10 +74,10 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
     let path = |database: &Database| format!("{root}/{}", database.file);
     let mut databases = DATABASES
         .iter()
-        .filter(|database| database.unit == unit && own.has(&path(database)));
+        .filter(|database| database.unit == unit && node.has(&path(database)));
     let opened = databases
         .clone()
-        .find_map(|database| Some((database, bolt::defect(own, &path(database), is_in_use)?)));
+        .find_map(|database| Some((database, bolt::defect(node, &path(database), is_in_use)?)));
     let (database, defect): (&Database, &str) = opened.or_else(|| {
         // A runtime that runs also logs what tenants send.
         if is_in_use {
@@ -86,8 +86,8 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
         if case.last_errors().iter().any(|error| error.contains(CONTRADICTION)) {
             return Some((databases.next_back()?, "contradicts itself"));
         }
-        let since: i64 = logs::last_start(own, case.part)?;
-        let trace: &str = own
+        let since: i64 = logs::last_start(node, case.part)?;
+        let trace: &str = node
             .ask("trace", &format!("{unit} {since}"))
             .filter(|trace| trace.contains("bbolt"))?;
         Some((
@@ -96,7 +96,7 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
         ))
     })?;
     let step: String = match unit {
-        "containerd" => start_empty(own, &root)?,
+        "containerd" => start_empty(node, &root)?,
         _ => then_restart(case, &set_aside(&path(database))),
     };
     let cause = Cause::new(
@@ -125,14 +125,14 @@ fn start_empty(own: &Reading, root: &str) -> Option<String> {
     let aside: String =
         format!("systemctl stop {stop}; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d");
     Some(match own.ask("running", "containerd-shim")? {
-        "" => on_node(&own.node, &format!("{aside} && {start}")),
+        "" => on_node(&own.name, &format!("{aside} && {start}")),
         // Its etcd member may be needed for the quorum, which evacuate checks.
         _ if own.is_control_plane() => format!(
             "{}; then, to end its old containers, run {}",
-            on_node(&own.node, &aside),
-            plugin("kubectl evacuate", &[&format!("node/{}", own.node), "--reboot"])
+            on_node(&own.name, &aside),
+            plugin("kubectl evacuate", &[&format!("node/{}", own.name), "--reboot"])
         ),
-        _ => on_node(&own.node, &format!("{aside} && systemctl reboot")),
+        _ => on_node(&own.name, &format!("{aside} && systemctl reboot")),
     })
 }
 
@@ -145,11 +145,11 @@ pub(crate) fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
     let (Part::Unit(_), State::Down) = (case.part, &case.symptom.state) else {
         return None;
     };
-    let is_of_kubelet: bool = case.own.is_bundle(case.part) && path.starts_with("/var/lib/kubelet/");
+    let is_of_kubelet: bool = case.node.is_bundle(case.part) && path.starts_with("/var/lib/kubelet/");
     let is_state: bool = (is_of_kubelet || path.starts_with(&format!("{}/", folder(case))))
         && !path.contains("/pki/")
-        && !case.own.files(case.part).iter().any(|file| file == path)
-        && matches!(case.own.entry(path)?, Entry::File | Entry::Empty);
+        && !case.node.files(case.part).iter().any(|file| file == path)
+        && matches!(case.node.entry(path)?, Entry::File | Entry::Empty);
     is_state.then(|| {
         let step: String = then_restart(case, &set_aside(path));
         let hint: String = format!(
