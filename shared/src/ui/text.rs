@@ -158,7 +158,9 @@ fn command_length(before: &str, text: &str) -> Option<usize> {
     let is_known: bool = COMMANDS
         .iter()
         .any(|start| text.trim_start_matches('(').starts_with(*start));
-    (is_for_node || is_known).then_some(())?;
+    if !is_for_node && !is_known {
+        return None;
+    }
     // A quote after a blank begins an argument. In one, `'\''` stands for a quote.
     let masked = text.replace("'\\''", "____");
     let mut is_in_argument = false;

@@ -126,8 +126,9 @@ pub fn peers(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
 fn way(scene: &Scene<'_>, node: &Node<'_>, peer: &ClusterNode, pod: IpAddr) -> Option<String> {
     let (pool, address) = (pool(scene, pod)?, annotated(peer, CALICO_ADDRESS)?);
     let has_vxlan: bool = pool["vxlanMode"].as_str().is_some_and(|mode| mode != "Never");
-    (has_vxlan || (pool["disableBGPExport"] != true && node.host.connections.as_ref()?.bgp.contains(&address)))
-        .then_some(())?;
+    if !has_vxlan && (pool["disableBGPExport"] == true || !node.host.connections.as_ref()?.bgp.contains(&address)) {
+        return None;
+    }
     let route: Option<&Route> = node.route(pod);
     let is_in_pool = |route: &&Route| {
         network(&route.destination)

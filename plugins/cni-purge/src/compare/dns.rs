@@ -126,7 +126,9 @@ pub fn forwarding_loop(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem
     let forward: Option<Setting> = directives(scene, "forward")
         .into_iter()
         .find(|line| line.text.contains("/etc/resolv.conf"));
-    (config.is_none() || forward.is_some()).then_some(())?;
+    if config.is_some() && forward.is_none() {
+        return None;
+    }
     let has_resolved: bool = !details.resolved.is_empty()
         && !details.resolved.iter().any(is_itself)
         && details.setting(&["--resolv-conf"]).is_none();

@@ -193,11 +193,13 @@ fn leftover(node: &Node<'_>, agent: Runner<'_>, route: &Route, lease: &Lease<'_>
         unencrypted(lease.backend)
     );
     // Without the new tunnel, the old route is the only way. The missing tunnel has its own finding.
-    lease
+    if !lease
         .tunnel
         .as_ref()
         .is_none_or(|name| node.link(name).is_some_and(|link| link.is_up))
-        .then_some(())?;
+    {
+        return None;
+    }
     let line: String = match device.starts_with("flannel") {
         true => command("ip link del", [device]),
         false => command("ip route del", shown(route).split(' ')),
@@ -245,7 +247,9 @@ fn bridge_faults(node: &Node<'_>, cidr: IpNet, pod: IpAddr) -> Option<Vec<Fault>
         faults.push((format!("the bridge {BRIDGE} is down"), vec![set_up(BRIDGE)]));
     }
     if !bridge.is_some_and(|link| has_address(link, gateway)) {
-        (!bridge.is_some_and(has_ipv4)).then_some(())?;
+        if bridge.is_some_and(has_ipv4) {
+            return None;
+        }
         faults.push((
             format!("the bridge {BRIDGE} lacks its address {gateway}"),
             add("address", format!("{gateway}/{} dev {BRIDGE}", cidr.prefix_len())),

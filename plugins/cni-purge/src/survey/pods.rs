@@ -142,7 +142,9 @@ fn component(pod: &core::Pod, cluster: &Cluster) -> Option<Component> {
     services
         .find(|one| app.is_some_and(|app| app == one.name()))
         .or_else(|| {
-            pod.spec.as_ref()?.host_network?.then_some(())?;
+            if !pod.spec.as_ref()?.host_network? {
+                return None;
+            }
             let owner = pod.owner_references().first()?;
             let agent = cluster
                 .agents

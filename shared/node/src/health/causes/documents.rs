@@ -12,7 +12,9 @@ use crate::health::{
 };
 
 pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
-    (case.part.is_pod() && case.is_down() && case.node.has(&case.part.manifest())).then_some(())?;
+    if !case.part.is_pod() || !case.is_down() || !case.node.has(&case.part.manifest()) {
+        return None;
+    }
     let file: String = case.node.configuration(KUBELET)?;
     case.node.file(&file).filter(|text| !text.is_empty())?;
     let kubelet: Case<'_> = case.about(KUBELET);
@@ -57,7 +59,9 @@ pub(crate) fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
 
 /// A power cut can empty a file. Some runtimes accept that, so an error has to name the file.
 pub fn empty_configuration(case: &Case<'_>) -> Option<Cause> {
-    (case.symptom.link == Link::Runtime && case.is_down()).then_some(())?;
+    if case.symptom.link != Link::Runtime || !case.is_down() {
+        return None;
+    }
     let file: String = case
         .node
         .configuration(case.part)

@@ -42,10 +42,14 @@ pub fn clock(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn name(case: &Case<'_>) -> Option<Cause> {
-    (case.part == KUBELET && case.symptom.link >= Link::Access).then_some(())?;
+    if case.part != KUBELET || case.symptom.link < Link::Access {
+        return None;
+    }
     let (now, registered) = (case.node.kubelet_name()?, case.node.registered_name()?);
     // A cloud provider chooses the name itself.
-    (now != registered && case.node.setting(KUBELET, "--cloud-provider").is_none()).then_some(())?;
+    if now == registered || case.node.setting(KUBELET, "--cloud-provider").is_some() {
+        return None;
+    }
     let text: String = format!("its name is now {now}, and its certificate is for the node {registered}");
     Some(match case.node.setting(KUBELET, "--hostname-override") {
         Some(setting) => Cause::new("name", text, replace(case, &setting, &setting.value, &registered)).at(&setting),
@@ -60,12 +64,13 @@ pub fn name(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn swap(case: &Case<'_>) -> Option<Cause> {
-    (case.part == KUBELET && case.is_down()).then_some(())?;
+    if case.part != KUBELET || !case.is_down() {
+        return None;
+    }
     // A lost configuration can have allowed it.
-    case.node
-        .configuration(KUBELET)
-        .is_none_or(|file| case.node.has(&file))
-        .then_some(())?;
+    if !case.node.configuration(KUBELET).is_none_or(|file| case.node.has(&file)) {
+        return None;
+    }
     let line: String =
         format!("swapoff -a; {DISABLE_FSTAB_SWAP}; systemctl mask swap.target; systemctl restart kubelet");
     let hint: String = on_node(&case.node.name, &line);

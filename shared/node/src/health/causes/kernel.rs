@@ -127,7 +127,9 @@ pub fn full_table(node: &str, count: u32, most: u32) -> (String, String) {
 
 pub fn conntrack(case: &Case<'_>) -> Option<Cause> {
     // It does not explain a program that is stopped or exits.
-    (!case.is_down()).then_some(())?;
+    if case.is_down() {
+        return None;
+    }
     let (count, most, line) = full_conntrack(case.node)?;
     let (text, hint): (String, String) = full_table(&case.node.name, count, most);
     Some(with_line(Cause::new("full-conntrack", text, hint), line).of_host())

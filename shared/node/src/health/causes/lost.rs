@@ -98,7 +98,9 @@ fn from_peer(case: &Case<'_>, path: &str) -> Option<String> {
     let peer: &Reading = case.peer()?;
     let is_of_runtime: bool = case.part != KUBELET && peer.configuration(case.part).as_deref() == Some(path);
     let is_of_systemd: bool = peer.start_files(case.part).iter().any(|file| file == path);
-    ((is_of_runtime || is_of_systemd) && quoted(path) == path).then_some(())?;
+    if (!is_of_runtime && !is_of_systemd) || quoted(path) != path {
+        return None;
+    }
     let content: &str = peer.file(path).filter(|content| !content.is_empty())?;
     let is_general: bool =
         !PARTICULAR.iter().any(|part| content.contains(part)) && translated(content, peer, case.node) == content;

@@ -67,7 +67,9 @@ pub fn known(case: &Case<'_>) -> Option<Cause> {
 
 /// A kubelet that is stopped has no log that counts, but its program still checks flags.
 pub(crate) fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
-    (case.part == KUBELET && case.is_down()).then_some(())?;
+    if case.part != KUBELET || !case.is_down() {
+        return None;
+    }
     let program: Setting = case
         .node
         .setting(KUBELET, "ExecStart")
@@ -195,7 +197,9 @@ fn keys(setting: &Setting) -> impl Iterator<Item = &str> {
 
 /// The error of a program that has exited names one of its settings. This needs no knowledge of the error.
 pub(crate) fn named_setting(case: &Case<'_>) -> Option<Cause> {
-    matches!(case.symptom.state, State::Down | State::Rejected).then_some(())?;
+    if !matches!(case.symptom.state, State::Down | State::Rejected) {
+        return None;
+    }
     let mut lines = case
         .errors()
         .iter()

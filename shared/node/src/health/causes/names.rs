@@ -133,7 +133,9 @@ pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Opti
 
 /// A flag of a static pod names a path in its container.
 pub fn volumes(case: &Case<'_>) -> Option<Cause> {
-    (case.part.is_pod() && case.is_down()).then_some(())?;
+    if !case.part.is_pod() || !case.is_down() {
+        return None;
+    }
     let node: &Reading = case.node;
     let pod: Value = node.document(&case.part.manifest());
     let needed: Vec<Input> = inputs(node, case.part);
@@ -199,7 +201,9 @@ fn unmounted(case: &Case<'_>) -> Option<Cause> {
 /// The runtime runs, and the socket of the kubelet does not exist.
 pub fn socket(case: &Case<'_>) -> Option<Cause> {
     let (own, name) = (case.node, case.part.name());
-    (["containerd", "crio", "cri-docker"].contains(&name) && case.symptom.state == State::Silent).then_some(())?;
+    if !["containerd", "crio", "cri-docker"].contains(&name) || case.symptom.state != State::Silent {
+        return None;
+    }
     let wanted: &str = own
         .socket()
         .filter(|socket| own.entry(socket) == Some(Entry::Missing))?;
@@ -233,7 +237,9 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
 
 /// The CNI has installed its files in the usual folder, and a setting names an empty one.
 pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
-    (case.symptom.link == Link::PodNetwork).then_some(())?;
+    if case.symptom.link != Link::PodNetwork {
+        return None;
+    }
     let node: &Reading = case.node;
     node.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {
         let case: Case<'_> = case.about(part);
@@ -253,7 +259,9 @@ pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn addresses(case: &Case<'_>) -> Option<Cause> {
-    (!case.node.addresses().is_empty()).then_some(())?;
+    if case.node.addresses().is_empty() {
+        return None;
+    }
     // A kubelet starts with a foreign address, and only fails to report it.
     let matters = |setting: &Setting| {
         case.part.is_pod()

@@ -121,7 +121,9 @@ pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
     // A load balancer on the same machine, which other clients use too, can be down.
     let clients = case.others.iter().filter_map(|other| other.server(KUBELET));
     let of_admin: Vec<Setting> = own.settings_in(&["/etc/kubernetes/admin.conf".to_owned()]);
-    (server == ETCD || !clients.chain(of_admin).any(|other| other.value == setting.value)).then_some(())?;
+    if server != ETCD && clients.chain(of_admin).any(|other| other.value == setting.value) {
+        return None;
+    }
     let own_setting: Setting = holder.setting(
         server,
         if server == ETCD {
@@ -145,7 +147,9 @@ pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
 
 /// Another kubelet uses a server that answers here. The own one can be down, so the hint says both.
 pub fn other_server(case: &Case<'_>) -> Option<Cause> {
-    (case.part == case.node.kubelet() && case.symptom.state == State::CutOff).then_some(())?;
+    if case.part != case.node.kubelet() || case.symptom.state != State::CutOff {
+        return None;
+    }
     let (setting, peer): (Setting, &Reading) = (case.node.upstream(KUBELET)?, case.peer()?);
     // A proxy on the node, or another control plane node, can be about to start.
     authority(&setting.value).filter(|(host, _)| !case.node.is_own(host) && !case.node.is_control_plane())?;
@@ -163,11 +167,13 @@ pub fn other_server(case: &Case<'_>) -> Option<Cause> {
 pub(crate) fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
     let setting: &Setting = case.settings.iter().rfind(|setting| setting.key == "--etcd-servers")?;
     let silent: Vec<(String, u16)> = unreached(case);
-    setting
+    if !setting
         .value
         .split(',')
         .all(|url| authority(url).is_some_and(|one| silent.contains(&one)))
-        .then_some(())?;
+    {
+        return None;
+    }
     let hint: String = match case.node.static_pods().contains(&ETCD) {
         true if case.node.probes(ETCD).is_empty() || setting.value.contains("//127.0.0.1:2379") => return None,
         true => correct(case, setting),

@@ -53,7 +53,9 @@ pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
     // A bundle waits for ever instead of an exit.
     let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.part);
     let fails: bool = matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni);
-    (!case.part.is_pod() && (fails || waits)).then_some(())?;
+    if case.part.is_pod() || (!fails && !waits) {
+        return None;
+    }
     case.node
         .settings_in(&case.node.start_files(case.part))
         .into_iter()
@@ -73,7 +75,9 @@ pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
-    (matches!(case.symptom.state, State::Down | State::Rejected) && !case.node.is_bundle(case.part)).then_some(())?;
+    if !matches!(case.symptom.state, State::Down | State::Rejected) || case.node.is_bundle(case.part) {
+        return None;
+    }
     case.node
         .settings_in(case.node.kubeconfig(case.part).as_slice())
         .iter()
@@ -89,7 +93,9 @@ pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
 
 /// An unknown flag ends each static pod. The kubelet can take a minute until it tries, and so until a log says that.
 pub(crate) fn of_flag(case: &Case<'_>) -> Option<Cause> {
-    (case.part.is_pod() && case.is_down()).then_some(())?;
+    if !case.part.is_pod() || !case.is_down() {
+        return None;
+    }
     case.differences().iter().find_map(|one| {
         let (own, usual) = one.actual.as_ref().zip(one.usual.as_ref())?;
         // Kubernetes accepts an underscore for a dash.

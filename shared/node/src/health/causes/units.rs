@@ -25,7 +25,9 @@ pub fn frozen(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn stopped(case: &Case<'_>) -> Option<Cause> {
-    (case.symptom.state == State::Stopped).then_some(())?;
+    if case.symptom.state != State::Stopped {
+        return None;
+    }
     let name: &str = case.part.name();
     let cause = Cause::new(
         "stopped",
@@ -78,7 +80,9 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
 pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
     let files: Vec<String> = case.node.start_files(KUBELET);
     files.iter().try_for_each(|file| case.node.file(file).map(drop))?;
-    (case.symptom.link >= Link::Kubelet && !case.node.settings_in(&files).iter().any(Setting::is_flag)).then_some(())?;
+    if case.symptom.link < Link::Kubelet || case.node.settings_in(&files).iter().any(Setting::is_flag) {
+        return None;
+    }
     // A script of the site can add the flags.
     case.node
         .setting(KUBELET, "ExecStart")
@@ -130,7 +134,9 @@ pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
 
 /// The unit ignores a missing file.
 pub(crate) fn lost_flags(case: &Case<'_>) -> Option<Cause> {
-    (case.part == KUBELET && matches!(case.symptom.state, State::Down | State::IgnoresCni)).then_some(())?;
+    if case.part != KUBELET || !matches!(case.symptom.state, State::Down | State::IgnoresCni) {
+        return None;
+    }
     case.with_value("EnvironmentFile", &format!("-{FLAGS}"))?;
     let text: String = format!("{FLAGS} {}", case.node.entry(FLAGS)?.defect()?);
     Some(
@@ -142,7 +148,9 @@ pub(crate) fn lost_flags(case: &Case<'_>) -> Option<Cause> {
 
 /// Docker's package of containerd has this setting.
 pub(crate) fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
-    (case.part.name() == "containerd" && case.symptom.state == State::Silent).then_some(())?;
+    if case.part.name() != "containerd" || case.symptom.state != State::Silent {
+        return None;
+    }
     let setting: &Setting = case
         .settings
         .iter()
@@ -158,7 +166,9 @@ pub(crate) fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
 /// The hint changes the kubelet, because a restart of Docker ends its containers.
 pub fn cgroup_driver(case: &Case<'_>) -> Option<Cause> {
     let docker = Part::Unit("docker");
-    (case.part == KUBELET && case.is_down() && case.node.runtimes().last() == Some(&docker)).then_some(())?;
+    if case.part != KUBELET || !case.is_down() || case.node.runtimes().last() != Some(&docker) {
+        return None;
+    }
     case.node.process(docker)?;
     let wanted: &str = case
         .node
@@ -168,7 +178,9 @@ pub fn cgroup_driver(case: &Case<'_>) -> Option<Cause> {
         .lines()
         .last()?;
     let setting: Setting = case.node.kubelet_setting("--cgroup-driver", "cgroupDriver")?;
-    (["systemd", "cgroupfs"].contains(&wanted) && setting.value != wanted).then_some(())?;
+    if !["systemd", "cgroupfs"].contains(&wanted) || setting.value == wanted {
+        return None;
+    }
     let text: String = format!("its cgroup driver is {}, and that of Docker is {wanted}", setting.value);
     let cause: Cause = Cause::new("cgroup-driver", text, replace(case, &setting, &setting.value, wanted)).at(&setting);
     let of_docker = case
