@@ -39,7 +39,7 @@ fn main() -> ExitCode {
     let cli = Cli::parse();
     let ui = Ui::from_env();
     client::log_to_stderr(cli.kube.verbosity, &ui);
-    upkeep::run(&ui, run(&cli, &ui))
+    upkeep::run(&ui, None, run(&cli, &ui))
 }
 
 async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {

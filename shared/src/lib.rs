@@ -43,11 +43,12 @@ pub use random::random;
 /// How long an interrupted run waits for a blocked terminal.
 const LAST_WORDS: Duration = Duration::from_secs(2);
 
-/// Runs a plugin on one thread, prints its error, and returns its exit code.
+/// Runs a plugin on one thread, prints its error, and returns its exit code. If `format` asks for a document and the plugin
+/// fails before it has printed one, the error becomes that document.
 ///
 /// If the reader of stdout ends (`| head`), nothing more is printed and the code is 0, as in other Unix programs.
 /// Threads that still wait for DNS or for user input do not delay the exit.
-pub fn run(ui: &ui::Ui, work: impl Future<Output = Result<Exit>>) -> ExitCode {
+pub fn run(ui: &ui::Ui, format: Option<output::Format>, work: impl Future<Output = Result<Exit>>) -> ExitCode {
     // Each request and each pipe of ssh is an open file. This stops at the hard limit.
     #[cfg(unix)]
     let _ = rlimit::increase_nofile_limit(10_240);
@@ -61,6 +62,14 @@ pub fn run(ui: &ui::Ui, work: impl Future<Output = Result<Exit>>) -> ExitCode {
     };
     let code = runtime.block_on(async {
         let result = work.await;
+        if let (Some(format), Err(error)) = (format, &result)
+            && format.is_document()
+            && error.exit() != Exit::Usage
+            && !ui.has_printed_data()
+            && let Err(unwritten) = output::outcome(ui, format, "Failure", None::<()>, Some(error))
+        {
+            ui.error(&unwritten);
+        }
         let told_to_end = matches!(result, Ok(Exit::Interrupted | Exit::Terminated));
         // Only now is it known whether stdout accepted everything.
         let all = printed(ui, told_to_end).await;

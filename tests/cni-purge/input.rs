@@ -68,3 +68,16 @@ fn a_catalogue_of_format_2_opens() {
     let command = plain(&["explain", "flannel", "--catalogue", file]);
     Ran::to_the_end(command, DEFAULT_TIMEOUT).expect(0).says("k3s-agent");
 }
+
+#[test]
+fn a_failure_is_a_document_too() {
+    let nowhere: &str = "--kubeconfig=/nonexistent/config";
+    let output = plain(&["doctor", nowhere, "-o", "json"]).output().unwrap();
+    let document: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(document["kind"], "Failure");
+    assert_eq!(document["exitCode"], output.status.code().unwrap());
+    assert!(
+        document["error"].to_string().contains("/nonexistent/config"),
+        "{document}"
+    );
+}

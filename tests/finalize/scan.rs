@@ -114,3 +114,14 @@ fn scan_names_everything_that_is_stuck_or_will_be() {
         ]
     );
 }
+
+#[test]
+fn without_an_api_server_the_failure_is_the_document() {
+    let args = ["scan", "--server=https://127.0.0.1:1", "-o", "json"];
+    let document = crate::kit::finalize(testsupport::Cluster::shared(), &args)
+        .expect(1)
+        .json();
+    assert_eq!(document["kind"], "Failure");
+    assert_eq!(document["exitCode"], 1);
+    assert!(document["error"].to_string().contains("refused"), "{document}");
+}

@@ -30,5 +30,5 @@ fn main() -> ExitCode {
     }
     let cli: cli::Cli = upkeep::args::parse_with_pages(std::env::args_os().collect(), cli::SUMMARY, cli::PAGES);
     let ui = upkeep::ui::Ui::from_env();
-    upkeep::run(&ui, run::run(&cli, &ui))
+    upkeep::run(&ui, cli.output, run::run(&cli, &ui))
 }

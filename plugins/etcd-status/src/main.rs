@@ -19,5 +19,5 @@ fn main() -> ExitCode {
     let arguments = cli::etcdctl::translate(std::env::args_os().collect(), has_endpoints);
     let cli: cli::Cli = upkeep::args::parse_with_pages(arguments, cli::SUMMARY, cli::PAGES);
     let ui = upkeep::ui::Ui::from_env();
-    upkeep::run(&ui, run::run(&cli, &ui))
+    upkeep::run(&ui, cli.output.and_then(render::Form::document), run::run(&cli, &ui))
 }

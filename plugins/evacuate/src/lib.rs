@@ -20,5 +20,5 @@ pub fn main() -> ExitCode {
     }
     let cli: cli::Cli = upkeep::args::parse_with_pages(std::env::args_os().collect(), cli::SUMMARY, cli::PAGES);
     let ui = Ui::from_env();
-    upkeep::run(&ui, run::run(&cli, &ui))
+    upkeep::run(&ui, cli.output, run::run(&cli, &ui))
 }

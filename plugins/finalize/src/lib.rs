@@ -31,7 +31,7 @@ pub fn main() -> ExitCode {
     }
     let cli: cli::Cli = upkeep::args::parse_with_pages(std::env::args_os().collect(), cli::SUMMARY, cli::PAGES);
     let ui = upkeep::ui::Ui::from_env();
-    upkeep::run(&ui, commands::run(&cli, &ui))
+    upkeep::run(&ui, cli.output, commands::run(&cli, &ui))
 }
 
 /// Reads a plan and writes it again, for the fuzzer. Nothing if it is invalid.

@@ -29,6 +29,7 @@ pub use words::{human_bytes, human_duration, list, plural};
 
 use std::io::{BufRead, IsTerminal};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::error::{Error, Result};
 use crate::report::Severity;
@@ -47,6 +48,7 @@ struct Inner {
     out_styles: Styles,
     err_styles: Styles,
     env: Environment,
+    has_printed_data: AtomicBool,
 }
 
 /// The properties of the terminal, read once at the start.
@@ -99,6 +101,7 @@ impl Ui {
         Self {
             is_aside: false,
             inner: Arc::new(Inner {
+                has_printed_data: AtomicBool::new(false),
                 sinks,
                 out_styles,
                 err_styles,
@@ -133,7 +136,14 @@ impl Ui {
 
     fn print(&self, out: Out, text: &str, styles: &Styles) {
         let out = if self.is_aside { Out::Talk } else { out };
+        if matches!(out, Out::Data) {
+            self.inner.has_printed_data.store(true, Ordering::Relaxed);
+        }
         self.inner.sinks.print(out, &text::net(text, styles.is_colored()));
+    }
+
+    pub(crate) fn has_printed_data(&self) -> bool {
+        self.inner.has_printed_data.load(Ordering::Relaxed)
     }
 
     /// Prints `Warning: TEXT` to stderr.
