@@ -133,7 +133,10 @@ pub fn firewalld(site: &Site) {
     site.wait_healthy();
     site.follow(&site.cause("--probe", "node w1: firewalld (zone public) does not allow"));
     site.purge("doctor --probe").expect(0);
-    assert_eq!(site.sh("w1", "firewall-cmd --list-ports").trim(), "10250/tcp");
+    assert_eq!(
+        site.sh("w1", "firewall-cmd --zone=public --list-ports").trim(),
+        "10250/tcp"
+    );
     site.sh("w1", "grep -r 10. /etc/firewalld/zones; systemctl stop firewalld; cd /etc/firewalld; rm zones/*; mv firewalld.conf.usual firewalld.conf");
     site.cluster.host("w1").power_off();
     site.power_on("w1");

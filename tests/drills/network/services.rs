@@ -87,6 +87,6 @@ pub fn way_out(site: &Site) {
     site.purge("doctor --probe")
         .expect(4)
         .says("NodePorts are untested, because the pods of the Service kube-system/ready")
-        .says_nothing_of("no problem found");
+        .says("no problem found in what could be read");
     site.admin("kubectl -n kube-system delete service/ready");
 }

@@ -95,9 +95,14 @@ pub fn by_itself(site: &Site) {
     site.install("w1", plugins().join("kubectl-evacuate"), "kubectl-evacuate");
     site.sh("w1", "pkill -STOP -x kubelet");
     site.try_sh("w1", "kubectl evacuate w1 --repair --yes")
-        .expect(0)
+        .expect(4)
         .says("kubelet resumed")
-        .says("no new pod tests");
+        .says("no new pod could test it");
+    site.try_sh(
+        "w1",
+        "kubectl evacuate w1 --yes --repair --ignore-preflight-errors=Traffic",
+    )
+    .expect(0);
     assert_eq!(pods(), before);
 }
 
