@@ -182,17 +182,17 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
 
     // A dry run shows it, and does not report the node as drained.
     let shown = evacuate(&["--dry-run=client", "--allow-outage"]).expect(0);
-    assert_run!(shown, @"
+    assert_run!(shown, @r"
     node/r01-pinned-a cordoned (dry run)
     --- stderr
     node/r01-pinned-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r01-pinned   osd-HASH   blocked   osd   30s   proven impossible
     budget/r01-pinned/osd (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
+    Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
+      hint: remove the host name from its nodeSelector
     Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
-    Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
-      hint: remove the host name from its nodeSelector; --require-room refuses such an outage
     Note: the run can take longer than 30s (the longest grace period, of pod r01-pinned/osd-HASH), because a blocked pod may never be allowed to leave
     Note: node/r01-pinned-a would wait: 1 pod would stay on it until its budget allows the eviction
     --- exit Some(0)
@@ -204,14 +204,14 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     // The operator stops the daemon.
     place.ns.scale("apps/v1/Deployment", "osd", 0);
     let ran = live.finish().expect(0);
-    assert_run!(unasked(&ran), @"
+    assert_run!(unasked(&ran), @r"
     node/r01-pinned-a cordoned
     node/r01-pinned-a drained
     --- stderr
+    Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
+      hint: remove the host name from its nodeSelector
     Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)
       hint: evacuate cordons the node and waits for the operator of Cluster rook (r01.example.com); --timeout=DURATION limits the wait, --on-blocked=fail refuses instead
-    Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
-      hint: remove the host name from its nodeSelector; --require-room refuses such an outage
     Warning: budget r01-pinned/osd blocks the eviction of r01-pinned/osd-HASH: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     Warning: budget r01-pinned/osd has blocked the eviction of r01-pinned/osd-HASH for 20s: it needs 1 healthy pod and has 1; the budget has minAvailable 1 and selects only one pod; waiting for the operator of Cluster rook (r01.example.com)
     r01-pinned-a: drained in TIME; 1 pod gone

@@ -115,7 +115,7 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
         "state": {"running": {}}, "resources": {"requests": {"cpu": "3", "memory": "1Gi"}}, "allocatedResources": {"cpu": "1", "memory": "1Gi"}}]}});
     ns.cluster().patch_status("v1/Pod", ns.name(), "shrinks", status);
     let shown = evacuate(&a, &["--dry-run=client", "--allow-outage"]);
-    assert_run!(shown, @"
+    assert_run!(shown, @r"
     node/r07-resize-a cordoned (dry run)
     evicting pod r07-resize/web-HASH (dry run)
     node/r07-resize-a drained (dry run)
@@ -124,7 +124,7 @@ fn r07_a_pod_that_is_being_resized_holds_what_it_has() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r07-resize   web-HASH   evict   30s   proven impossible
     Warning: the last Ready replica of Deployment r07-resize/web fits on no other node: its request of 2 cpu excludes r07-resize-b (r07-resize/web-HASH)
-      hint: add a node, or lower that request to the 1 cpu that r07-resize-b has free; --require-room refuses such an outage
+      hint: add a node, or lower that request to the 1 cpu that r07-resize-b has free; if an autoscaler can add a node, re-run with --surge
     Note: the run takes at most 30s (the longest grace period, of pod r07-resize/web-HASH)
     --- exit Some(0)
     ");

@@ -20,7 +20,7 @@ pub(super) struct Recorded {
 
 impl Recorded {
     pub fn open(name: &str) -> Self {
-        let text: String = fs::read_to_string(format!("../tests/fuzz/inputs/health/{name}.json")).unwrap();
+        let text: String = fs::read_to_string(format!("../../tests/fuzz/inputs/health/{name}.json")).unwrap();
         let (own, others) = serde_json::from_str(&text).unwrap();
         Self { own, others }
     }
