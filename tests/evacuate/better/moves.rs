@@ -207,12 +207,13 @@ fn b20_accepted_but_not_terminating_yet() {
     }
     ns.delete("v1/Pod", "web-0");
     let ran = live.finish().expect(0);
-    assert_run!(wherever(&ran), @"
+    assert_run!(wherever(&ran), @r"
     node/b20-a cordoned
     evicting pod b20/web-0
     pod/web-0 evicted
     node/b20-a drained
     --- stderr
+    Note: StatefulSet b20/web has only one replica, so it is down until its replacement is Ready: b20/web-0
     Warning: pod b20/web-0: accepted, but not Terminating yet: an admission webhook may have intercepted the request
     b20-a: drained in TIME; 1 pod gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate b20-a --uncordon'
