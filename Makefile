@@ -97,7 +97,7 @@ platforms: cargo ## Type-check the plugins and their unit tests for macOS and Wi
 	rustup target add $(TARGETS)
 	for profile in dev test; do \
 		TARGET_CC=true TARGET_AR=true $(CARGO) check --locked --profile $$profile --lib --bins \
-			$(PACKAGES) -p upkeep -p upkeep-cni -p upkeep-drain -p upkeep-etcd -p upkeep-node $(addprefix --target ,$(TARGETS)) || exit; \
+			$(PACKAGES) -p upkeep -p upkeep-cni -p upkeep-drain -p upkeep-etcd -p upkeep-network -p upkeep-node $(addprefix --target ,$(TARGETS)) || exit; \
 	done
 
 # Chosen scenarios, and another version beside the current one: make bench BENCH="110 nodes" BEFORE=FOLDER TIMES=20

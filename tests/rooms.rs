@@ -33,22 +33,7 @@ const FINALIZE: &[&[&str]] = &[
     &["commands"],
 ];
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
-const CNI_PURGE: &[&[&str]] = &[
-    &["checks", "topic", "traffic"],
-    &["remedy"],
-    &["cli"],
-    &["access", "act"],
-    &["change"],
-    &["survey"],
-    &["diagnosis"],
-    &["probe", "compare", "full_pool"],
-    &["follow"],
-    &["render"],
-    &["purge", "doctor"],
-    &["fix"],
-    &["replace"],
-    &["run"],
-];
+const CNI_PURGE: &[&[&str]] = &[&["cli", "render"], &["session"], &["purge"], &["replace"], &["run"]];
 const ETCD: &[&[&str]] = &[
     &["id", "version", "wire", "exposition", "histogram"],
     &["members", "metrics", "vars"],
@@ -68,10 +53,11 @@ const CRATES: &[(&str, &[&str])] = &[
     ("shared", &[]),
     ("shared/node", &[]),
     ("shared/drain", &[]),
-    ("shared/cni", &["node"]),
+    ("shared/cni", &[]),
+    ("shared/network", &["cni", "node"]),
     ("shared/etcd", &["node"]),
     ("plugins/evacuate", &["cni", "drain", "etcd", "node"]),
-    ("plugins/cni-purge", &["cni", "drain", "node"]),
+    ("plugins/cni-purge", &["cni", "drain", "network"]),
     ("plugins/etcd-status", &["etcd", "node"]),
     ("plugins/finalize", &[]),
 ];

@@ -25,8 +25,8 @@ join health-read shared/node/src/health/read.sh
 join health-repair shared/node/src/health/repair.sh
 join cni-gather shared/cni/src/gather/node/gather.sh
 join cni-apply shared/cni/src/act/node/apply.sh
-join cni-survey plugins/cni-purge/src/survey/survey.sh
-join cni-kernel plugins/cni-purge/src/fix/kernel.sh
+join cni-survey shared/network/src/facts/survey.sh
+join cni-kernel shared/network/src/fix/kernel.sh
 # SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.
 shellcheck --shell=sh --severity=warning --exclude=SC3013,SC2120 "$joined"/*.sh
 shellcheck --severity=warning --external-sources --check-sourced --source-path=SCRIPTDIR tests/drills/{judge,healthy/differences}.sh

@@ -1,24 +1,11 @@
 //! `kubectl cni-purge`: the CNIs of each node, what is wrong with the pod network, and the removal of a CNI.
 
-mod access;
-mod change;
-mod checks;
 mod cli;
-mod compare;
-mod diagnosis;
-mod doctor;
-mod fix;
-mod follow;
-mod full_pool;
-mod probe;
 mod purge;
-mod remedy;
 mod render;
 mod replace;
 mod run;
-mod survey;
-mod topic;
-mod traffic;
+mod session;
 
 use std::process::ExitCode;
 

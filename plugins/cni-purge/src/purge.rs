@@ -13,11 +13,11 @@ use upkeep::{
     output::Format,
     ui::{Ui, escape, list},
 };
+use upkeep_network::access::Access;
 
 use self::installed::Installed;
 use self::never_restarted::NeverRestarted;
 use crate::{
-    access::{self, Access},
     catalogue::Catalogue,
     cli::{COMMANDS, Cli},
     decide::{
@@ -28,6 +28,7 @@ use crate::{
     facts::{Local, Objects},
     gather::objects,
     render::purge as render,
+    session,
 };
 
 /// How many tools a warning names.
@@ -39,8 +40,8 @@ const OWNERS: usize = 5;
 /// An unknown name,  no access, or a refusal. Later failures are reported, and become the exit code.
 pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Option<Mode>) -> Result<Exit> {
     let (target, mode) = wanted(cli, catalogue, cni, mode)?;
-    Access::with(cli, ui, async |access, run| {
-        access.read(cli, ui, catalogue).await?;
+    session::with(cli, ui, async |access, run| {
+        access.read(ui, catalogue).await?;
         remove(cli, ui, catalogue, (&target, mode), access, run).await
     })
     .await
@@ -56,7 +57,7 @@ pub async fn remove(
     run: &Maintenance,
 ) -> Result<Exit> {
     let title = &target.entry.title;
-    let hint = access::without_cluster(cli);
+    let hint = session::without_cluster(cli);
     refuse(title, unread_cluster(&access.cluster)).map_err(|error| error.hint(hint))?;
     if mode != Mode::Uninstall {
         refuse(title, cluster_refusals(&access.cluster, target))?;
@@ -74,6 +75,15 @@ pub async fn remove(
         None => None,
     };
     let mut preview = Preview::new(&removal, &access.machines, objects.as_ref());
+    if mode == Mode::Rescue {
+        let here: Vec<&str> = preview.nodes.iter().map(|plan| plan.node.as_str()).collect();
+        // Their hints are not shown, so they need no flags.
+        let (mut findings, _) =
+            upkeep_network::checks::examine(&access.machines, &access.cluster, catalogue, &here, &[]);
+        let is_here = |node: &String| here.contains(&node.as_str());
+        findings.retain(|found| ["C05", "C09"].contains(&found.id) && found.nodes.iter().any(is_here));
+        preview.findings = findings;
+    }
     let installed = match (connection, &mut objects) {
         (Some(connection), Some(objects)) if mode == Mode::Uninstall => {
             let (installed, refusals) =
@@ -298,7 +308,7 @@ impl Run<'_> {
             .map_err(|error| error.with_exit(Exit::Refused))?;
         // Scripts clean single nodes side by side. The locks of the hosts are enough for that.
         if let Some(api) = api.filter(|_| preview.mode != Mode::NodesOnly && cli.nodes.is_empty()) {
-            access::lock_network(permit, api, ui).await?;
+            permit.lock_or_warn(session::network_lock(api, ui)).await?;
         }
         if let Some(installed) = self.installed {
             installed.prove_del(self).await?;

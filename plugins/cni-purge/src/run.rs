@@ -3,19 +3,26 @@
 use std::mem::take;
 
 use clap::CommandFactory as _;
-use upkeep::{Error, Exit, Result, client::log_to_stderr, output::Format, ui::Ui};
+use upkeep::{
+    Error, Exit, Result,
+    client::log_to_stderr,
+    output::Format,
+    ui::{Ui, list, rerun},
+};
+use upkeep_network::{
+    descriptions,
+    doctor::{Doctor, Outcome, completeness},
+    fix,
+};
 
 use crate::{
-    access::Access,
     catalogue::Catalogue,
-    checks,
     cli::{Cli, Wanted},
     decide::{
         list::{self, List, State},
         unread::unread,
     },
-    doctor::{Doctor, completeness},
-    fix, purge, render, replace,
+    purge, render, replace, session,
 };
 
 /// Runs the command.
@@ -34,10 +41,22 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
         Wanted::List(cnis) => show_list(cli, ui, cnis).await,
         Wanted::Doctor => {
             let catalogue = &catalogue(cli)?;
-            let doctor = Doctor { cli, ui, catalogue };
-            Access::with(cli, ui, async |access, run| match cli.fix {
-                true => Box::pin(fix::run(doctor, access, run)).await,
-                false => doctor.run(access).await,
+            let options = &cli.options();
+            let doctor = Doctor { options, ui, catalogue };
+            session::with(cli, ui, async |access, run| {
+                let outcome: Outcome = match cli.fix {
+                    true => Box::pin(fix::run(doctor, access, run, session::network_lock)).await?,
+                    false => doctor.run(access).await?,
+                };
+                render::doctor::show(ui, cli.output.unwrap_or_default(), &outcome)?;
+                if !outcome.repairable.is_empty() && !cli.fix && !cli.no_ssh {
+                    ui.hint(&format!(
+                        "to repair {}: '{}'",
+                        list(&outcome.repairable, 6),
+                        rerun(["--fix"])
+                    ));
+                }
+                Ok(outcome.exit)
             })
             .await
         }
@@ -65,8 +84,8 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
         let error = Error::usage(format!("unknown CNI {name:?}")).hint(cli.guess(name, &[], &catalogue));
         return Err(error.hint("'kubectl cni-purge explain' lists all CNIs"));
     }
-    let (cluster, machines) = Access::with(cli, ui, async |access, _| {
-        access.read(cli, ui, &catalogue).await?;
+    let (cluster, machines) = session::with(cli, ui, async |access, _| {
+        access.read(ui, &catalogue).await?;
         Ok((take(&mut access.cluster), take(&mut access.machines)))
     })
     .await?;
@@ -88,12 +107,12 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
 }
 
 fn explain(cli: &Cli, ui: &Ui, word: Option<&str>) -> Result<Exit> {
-    let (catalogue, checks) = (catalogue(cli)?, checks::CHECKS.all()?);
+    let (catalogue, checks) = (catalogue(cli)?, descriptions::CHECKS.all()?);
     let format = cli.output.unwrap_or_default();
     let Some(word) = word else {
         return render::explain::all(ui, format, &checks, &catalogue);
     };
-    let id = checks::find(word);
+    let id = descriptions::find(word);
     if let Some(check) = checks.iter().find(|check| Some(check.id.as_str()) == id) {
         return upkeep::checks::explain(ui, format, check);
     }

@@ -27,6 +27,20 @@ pub trait Lock {
     fn release<'a>(&'a self, run: Permit<'a>) -> LocalBoxFuture<'a, ()>;
 }
 
+impl Lock for Box<dyn Lock> {
+    fn name(&self) -> &str {
+        (**self).name()
+    }
+
+    fn hold<'a>(&'a self, run: Permit<'a>) -> LocalBoxFuture<'a, Result<()>> {
+        (**self).hold(run)
+    }
+
+    fn release<'a>(&'a self, run: Permit<'a>) -> LocalBoxFuture<'a, ()> {
+        (**self).release(run)
+    }
+}
+
 impl<'a> Permit<'a> {
     /// Holds a lock until the run ends.
     ///

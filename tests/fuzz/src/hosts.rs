@@ -4,13 +4,13 @@ use upkeep::ssh::sections;
 use upkeep_cni::{
     catalogue::Catalogue,
     decide::{
-        doctor::examine,
         removal::Removal,
         target::{Mode, Target},
     },
     facts::{Cluster, Machine},
     gather::node::{local, write_rules},
 };
+use upkeep_network::checks::examine;
 
 thread_local! {
     static CATALOGUE: Catalogue = Catalogue::built_in().unwrap();

@@ -2,29 +2,6 @@
 #![allow(clippy::unwrap_used)]
 
 mod hosts;
-// cni-purge has no library.
-#[allow(dead_code)]
-#[path = "../../../plugins/cni-purge/src"]
-mod purge {
-    pub mod topic;
-    pub mod traffic;
-    pub mod cli {
-        mod server;
-        pub use server::Server;
-    }
-    pub mod probe {
-        pub mod facts;
-        pub mod parse;
-    }
-    pub mod survey {
-        mod hosts;
-        pub mod rules;
-        pub use hosts::{HostFacts, Resolver};
-    }
-}
-mod checks {
-    pub const PROBED: [&str; 4] = [""; 4];
-}
 
 use std::{
     net::{IpAddr, SocketAddr},
@@ -34,14 +11,12 @@ use std::{
 use kubectl_finalize::rewrite_plan;
 use rustls::pki_types::UnixTime;
 use upkeep::tls::{self, Shown, Trust};
-use upkeep_cni::facts;
 use upkeep_etcd::metrics::Metrics;
+use upkeep_network::{facts::HostFacts, probe};
 use upkeep_node::{
     firewall::{Block, Connection, End, Firewall},
     health::{Diagnosis, Reading, View},
 };
-
-use self::purge::{cli, probe, survey, topic, traffic};
 
 const CA: &[u8] = include_bytes!("../inputs/certificates/ca.der");
 const SERVER: &[u8] = include_bytes!("../inputs/certificates/server.der");
@@ -67,7 +42,7 @@ pub fn parser(name: &str) -> fn(&[u8]) -> bool {
 
 fn probed(input: &[u8]) -> bool {
     let output: Vec<u8> = hosts::framed(input);
-    let host = survey::HostFacts::parse(&output);
+    let host = HostFacts::parse(&output);
     for rules in [host.ipvs, host.nftables] {
         rules.targets(SocketAddr::from(([10, 96, 0, 1], 443)), "tcp");
     }

@@ -1,9 +1,10 @@
 //! Which command the arguments name.
 
 use upkeep::{Error, Result, args::meant, ssh::SshArgs, ui::quoted};
+use upkeep_network::descriptions;
 
 use super::{Cli, removal::RemovalArgs};
-use crate::{catalogue::Catalogue, checks, decide::target::Mode};
+use crate::{catalogue::Catalogue, decide::target::Mode};
 
 /// All commands except the removal of a CNI.
 pub const COMMANDS: [&str; 3] = ["doctor", "explain", "list"];
@@ -47,10 +48,10 @@ impl Cli {
         if (self.probe || self.fix) && words != ["doctor"] {
             return usage("--probe and --fix belong to doctor");
         }
-        if !self.probe && self.only.iter().any(|id| checks::PROBED.contains(&id.as_str())) {
+        if !self.probe && self.only.iter().any(|id| descriptions::PROBED.contains(&id.as_str())) {
             return usage("this check sends packets: add --probe");
         }
-        if self.probe_to.is_none() && self.only.iter().any(|id| id == checks::PROBED[3]) {
+        if self.probe_to.is_none() && self.only.iter().any(|id| id == descriptions::PROBED[3]) {
             return usage("this check needs a server: add --probe-to=HOST:PORT");
         }
         let allowed = match self.fix {

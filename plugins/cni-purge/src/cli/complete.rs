@@ -5,9 +5,10 @@ use std::ffi::OsStr;
 use clap::Command;
 use clap_complete::engine::CompletionCandidate;
 use upkeep::complete::{matching, words_before};
+use upkeep_network::descriptions;
 
 use super::COMMANDS;
-use crate::{catalogue::Catalogue, checks};
+use crate::catalogue::Catalogue;
 
 /// Commands and their arguments, and CNIs that can be removed.
 pub fn words(current: &OsStr) -> Vec<CompletionCandidate> {
@@ -65,7 +66,7 @@ fn is_refused(word: &str, flag: &str) -> bool {
 /// IDs of checks.
 pub fn checks(current: &OsStr) -> Vec<CompletionCandidate> {
     let text = current.to_string_lossy().to_ascii_uppercase();
-    matching(checks::CHECKS.ids().map(str::to_owned), &text)
+    matching(descriptions::CHECKS.ids().map(str::to_owned), &text)
 }
 
 /// The names of the CNIs in the built-in catalogue.

@@ -4,7 +4,6 @@ mod command;
 mod complete;
 mod flags;
 mod removal;
-mod server;
 
 use std::{path::PathBuf, time::Duration};
 
@@ -18,13 +17,15 @@ use upkeep::{
     output::Format,
     ssh::SshArgs,
 };
+use upkeep_network::{
+    descriptions,
+    options::{Options, Purpose, Scope, Server},
+};
 
 pub use self::{
     command::{COMMANDS, Wanted},
     removal::RemovalArgs,
-    server::Server,
 };
-use crate::checks;
 
 /// The text of `-h`.
 pub const SUMMARY: &str = include_str!("summary.txt");
@@ -176,12 +177,42 @@ impl Cli {
         let names = self.nodes.iter();
         names.map(|name| without_kind(NODE, name)).collect()
     }
+
+    /// What the shared crate needs of the command line.
+    pub fn options(&self) -> Options {
+        Options {
+            purpose: match (self.is_removal(), &self.removal.replace_with) {
+                (false, _) => Purpose::Diagnosis,
+                (true, None) => Purpose::Removal,
+                (true, Some(_)) => Purpose::Migration,
+            },
+            scope: Scope {
+                nodes: self.chosen_nodes().into_iter().map(str::to_owned).collect(),
+                only: self.only.clone(),
+                skip: self.skip.clone(),
+                flags: self.flags(),
+            },
+            kube: self.kube.clone(),
+            ssh: self.ssh.clone(),
+            via: self.via.clone(),
+            no_ssh: self.no_ssh,
+            no_cluster: self.removal.no_cluster,
+            timeout: self.timeout,
+            step_timeout: self.step_timeout,
+            dry_run: self.removal.dry_run(),
+            yes: self.removal.yes,
+            probe: self.probe,
+            probe_to: self.probe_to.clone(),
+            fix: self.fix,
+            prints_document: self.output.unwrap_or_default().is_document(),
+        }
+    }
 }
 
 /// The ID of a check.
 fn check() -> impl TypedValueParser<Value = String> {
     StringValueParser::new().try_map(|text| {
-        let id = checks::find(&text).map(str::to_owned);
+        let id = descriptions::find(&text).map(str::to_owned);
         id.ok_or("unknown check; 'kubectl cni-purge explain' lists all checks")
     })
 }

@@ -3,61 +3,39 @@
 use serde::Serialize;
 use upkeep::{
     Exit, Result,
+    finding::Finding,
     output::{self, Format},
     ui::{Ui, escape},
 };
-
-use crate::{
-    decide::unread::Unread,
+use upkeep_network::{
+    doctor::{Outcome, Repaired},
     probe::{Kind, Sent},
     topic::{Found, Ranked},
 };
-use upkeep::finding::Finding;
+
+use crate::decide::unread::Unread;
 
 /// The width of the level and the check.
 const INDENT: usize = 10;
-
-/// The results of `--probe` and `--fix`.
-#[derive(Default, Serialize)]
-pub struct Extras<'a> {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub packets: Option<Vec<Sent>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub repairs: Option<&'a [Repaired]>,
-}
-
-#[derive(Serialize)]
-pub struct Repaired {
-    pub id: &'static str,
-    pub nodes: Vec<String>,
-    pub description: String,
-    /// `planned`, `manual`, `fixed`, `applied`, `undone` or `failed`.
-    pub state: &'static str,
-}
 
 /// Prints the findings, and what could not be read.
 ///
 /// # Errors
 /// A document that cannot be written.
-pub fn show(
-    ui: &Ui,
-    format: Format,
-    ranked: &Ranked,
-    unread: &[Unread],
-    extras: &Extras<'_>,
-    exit: Exit,
-) -> Result<Exit> {
+pub fn show(ui: &Ui, format: Format, outcome: &Outcome) -> Result<()> {
+    let (ranked, unread, exit) = (&outcome.findings, &outcome.unread, outcome.exit);
     if format.is_document() {
         let content = Document {
             findings: &Vec::from_iter(ranked.causes.iter().chain(&ranked.effects).map(Found::whole)),
             unread,
-            extras,
+            packets: outcome.packets.as_deref(),
+            repairs: outcome.repairs.as_deref(),
         };
         let document = output::framed("CniFindings", 1, exit, content);
         ui.document(&output::document(format, &document)?);
-        return Ok(exit);
+        return Ok(());
     }
-    let matrix: Option<String> = super::matrix::table(ui, format, extras.packets.as_deref().unwrap_or_default());
+    let matrix: Option<String> = super::matrix::table(ui, format, outcome.packets.as_deref().unwrap_or_default());
     if ranked.causes.is_empty() {
         matrix.iter().for_each(|table| ui.data(&format!("{table}\n")));
         ui.data(if exit == Exit::Done {
@@ -71,7 +49,7 @@ pub fn show(
     }
     super::unread(ui, unread);
     if exit == Exit::Done {
-        ui.note(match &extras.packets {
+        ui.note(match &outcome.packets {
             Some(all) if all.iter().any(|sent| sent.kind == Kind::Outside) => {
                 "not tested: NetworkPolicies, traffic from outside, and a new pod on each node"
             }
@@ -79,7 +57,7 @@ pub fn show(
             None => "not tested: traffic between pods, to Services and to DNS; --probe sends it",
         });
     }
-    Ok(exit)
+    Ok(())
 }
 
 /// Only `-o wide` gives each effect its own lines.
@@ -131,8 +109,10 @@ fn with_short_hint(found: &Found, earlier: &[&Found]) -> Finding {
 struct Document<'a> {
     findings: &'a [Finding],
     unread: &'a [Unread],
-    #[serde(flatten)]
-    extras: &'a Extras<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    packets: Option<&'a [Sent]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    repairs: Option<&'a [Repaired]>,
 }
 
 #[cfg(test)]
@@ -140,6 +120,7 @@ struct Document<'a> {
 mod tests {
     use super::*;
     use upkeep::finding::Level;
+    use upkeep_network::topic::{Topic, rank};
 
     #[test]
     fn a_hint_is_shown_once() {
@@ -151,15 +132,15 @@ mod tests {
             finding("C15", "run y"),
         ];
         let (ui, captured) = Ui::captured();
-        show(
-            &ui,
-            Format::Table,
-            &crate::topic::rank(&findings.map(|one| Found::new(crate::topic::Topic::Other, one))),
-            &[],
-            &Extras::default(),
-            Exit::Failed,
-        )
-        .unwrap();
+        let outcome = Outcome {
+            findings: rank(&findings.map(|one| Found::new(Topic::Other, one))),
+            unread: Vec::new(),
+            packets: None,
+            repairs: None,
+            repairable: Vec::new(),
+            exit: Exit::Failed,
+        };
+        show(&ui, Format::Table, &outcome).unwrap();
         let wanted = "\
 CRIT C05  no pod starts
           hint: run x

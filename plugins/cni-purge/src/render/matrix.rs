@@ -6,8 +6,7 @@ use upkeep::{
     output::Format,
     ui::{Ui, escape},
 };
-
-use crate::probe::{Kind, Sent};
+use upkeep_network::probe::{Kind, Sent};
 
 /// With more nodes, one column stands for all others.
 const COLUMNS: usize = 6;

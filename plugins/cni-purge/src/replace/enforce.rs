@@ -9,14 +9,14 @@ use upkeep::{
     Error, Result,
     ui::{list, plural},
 };
+use upkeep_network::{
+    change::{Object, is_ready},
+    probe::{Paths, Probe},
+};
 
 use super::{
     facts::{LABEL, NAME},
     switch::Mover,
-};
-use crate::{
-    change::{Object, is_ready},
-    probe::{Paths, Probe},
 };
 
 /// On the CiliumNodeConfig: [`Paths`] before the first node has switched, as JSON.
@@ -29,7 +29,7 @@ impl Mover<'_> {
             Probe {
                 access: self.access,
                 ui: &self.changer.ui,
-                limit: self.changer.cli.timeout * 2,
+                limit: self.changer.options.timeout * 2,
                 kinds: &[],
                 nodes: &nodes,
                 fresh: &[],
@@ -75,7 +75,7 @@ impl Mover<'_> {
                 "cannot compare connections, because the move began without a record of them: check your policies",
             );
         }
-        let (flags, has_losses) = (&changer.cli.removal, Cell::new(false));
+        let (flags, has_losses) = (&self.cli.removal, Cell::new(false));
         if !flags.ignores("Paths")
             && let Err(error) = changer
                 .permit

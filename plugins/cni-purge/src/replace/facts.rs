@@ -6,11 +6,13 @@ use ipnet::Ipv4Net;
 use kube::api::ListParams;
 use serde_json::Value;
 use upkeep::Result;
+use upkeep_network::{
+    access::Access,
+    change::{Changer, Object},
+};
 
 use super::source::Source;
 use crate::{
-    access::Access,
-    change::{Changer, Object},
     decide::target::Target,
     facts::{Agent, Cluster, Local, RangeSource},
     gather::cluster::Reader,

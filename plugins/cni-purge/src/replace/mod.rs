@@ -21,6 +21,10 @@ use upkeep::{
     ui::{Ui, list},
 };
 use upkeep_drain::{PlacedPod, Roll};
+use upkeep_network::{
+    access::Access,
+    change::{Changer, right},
+};
 
 use self::{
     facts::{Cilium, Facts},
@@ -30,9 +34,7 @@ use self::{
     switch::Mover,
 };
 use crate::{
-    access::{self, Access},
     catalogue::Catalogue,
-    change::{Changer, right},
     cli::Cli,
     decide::{
         gates::{Refusal, unread_cluster},
@@ -41,6 +43,7 @@ use crate::{
     },
     gather::{self, installation::helm_values},
     purge::{self, installed::Installed, refuse},
+    session,
 };
 
 pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str) -> Result<Exit> {
@@ -49,11 +52,11 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str) -> Result
         dry_run: cli.removal.dry_run().name(),
         ..Report::default()
     };
-    let result = Access::with(cli, ui, async |access, run| {
-        access.read(cli, ui, catalogue).await?;
+    let result = session::with(cli, ui, async |access, run| {
+        access.read(ui, catalogue).await?;
         refuse(source.title, unread_cluster(&access.cluster))?;
-        let changer = Changer::new(cli, ui, catalogue, access, run).await?;
-        Box::pin(replace(&changer, access, &source, &mut report)).await
+        let changer = Changer::new(ui, catalogue, access, run, session::network_lock).await?;
+        Box::pin(replace(cli, &changer, access, &source, &mut report)).await
     })
     .await;
     if let Some(format) = cli.output.filter(|format| format.is_document()) {
@@ -62,17 +65,14 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str) -> Result
     result.map(|()| Exit::Done)
 }
 
-async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, report: &mut Report) -> Result<()> {
-    let (
-        Changer {
-            cli,
-            ui,
-            catalogue,
-            api,
-            ..
-        },
-        target,
-    ) = (changer, &source.target);
+async fn replace(
+    cli: &Cli,
+    changer: &Changer<'_>,
+    access: &Access,
+    source: &Source<'_>,
+    report: &mut Report,
+) -> Result<()> {
+    let (Changer { ui, catalogue, api, .. }, target) = (changer, &source.target);
     let removal = Removal {
         catalogue,
         cluster: &access.cluster,
@@ -114,12 +114,12 @@ async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, re
     }
     let has_begun: bool = report.nodes.len() < facts.nodes.len() || !cordoned.is_empty();
     refusals.extend(report.unaccepted_policies(&cli.removal, has_begun));
-    let cilium = checked(changer, access, &facts, &cordoned, refusals, report).await?;
+    let cilium = checked(cli, changer, access, &facts, &cordoned, refusals, report).await?;
     if report.nodes.is_empty()
         && cilium.is_final()
         && changer.find(&cilium.node_config().path, facts::NAME).await?.is_none()
     {
-        return remove(changer, source, cilium).await;
+        return remove(cli, changer, source, cilium).await;
     }
 
     report.preview(ui, source);
@@ -149,6 +149,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, re
         velero.before_evicting(leaving.into_iter().map(name)).run(ui).await?;
     }
     let mover = Mover {
+        cli,
         changer,
         access,
         facts: &facts,
@@ -163,6 +164,7 @@ async fn replace(changer: &Changer<'_>, access: &Access, source: &Source<'_>, re
 
 /// Cilium, if both CNIs are fit. Otherwise it prints the values, and all that is in the way.
 async fn checked<'a>(
+    cli: &Cli,
     changer: &Changer<'_>,
     access: &Access,
     facts: &'a Facts<'a>,
@@ -170,7 +172,7 @@ async fn checked<'a>(
     mut refusals: Vec<Refusal>,
     report: &mut Report,
 ) -> Result<&'a Cilium<'a>> {
-    let (flags, cilium, title) = (&changer.cli.removal, facts.cilium.as_ref(), facts.source.title);
+    let (flags, cilium, title) = (&cli.removal, facts.cilium.as_ref(), facts.source.title);
     if let Some(cilium) = cilium.filter(|_| report.nodes.is_empty()) {
         return refuse(title, refusals).map(|()| cilium);
     }
@@ -212,11 +214,11 @@ async fn checked<'a>(
     if !repairs.obstacles().is_empty() {
         // stdout can be the file of the values.
         let aside = Changer::new(
-            changer.cli,
             &changer.ui.aside(),
             changer.catalogue,
             access,
             changer.maintenance,
+            session::network_lock,
         )
         .await?;
         repairs.offer(&aside, access).await?;
@@ -236,7 +238,7 @@ async fn last_checks(mover: &Mover<'_>, cordoned: &[String]) -> Result<()> {
     let (Some(first), Some(pods), []) = (remaining.first(), &mover.access.pods, cordoned) else {
         return Ok(());
     };
-    let limit = mover.changer.cli.timeout;
+    let limit = mover.changer.options.timeout;
     let checks = async {
         pods.start(first, upkeep::pods::Role::Network, limit, limit * 6).await?;
         mover
@@ -259,19 +261,18 @@ async fn move_all(mover: &Mover<'_>, roll: &Roll<'_>) -> Result<()> {
         .await?;
     }
     finish(mover).await?;
-    remove(mover.changer, mover.facts.source, mover.cilium).await
+    remove(mover.cli, mover.changer, mover.facts.source, mover.cilium).await
 }
 
-async fn remove(changer: &Changer<'_>, source: &Source<'_>, cilium: &Cilium<'_>) -> Result<()> {
+async fn remove(cli: &Cli, changer: &Changer<'_>, source: &Source<'_>, cilium: &Cilium<'_>) -> Result<()> {
     let Changer {
-        cli,
         ui,
         catalogue,
         maintenance,
         ..
     } = changer;
 
-    let mut access = access::read(cli, ui, catalogue).await?;
+    let mut access = session::read(cli, ui, catalogue).await?;
     let removed = Box::pin(purge::remove(
         cli,
         ui,
@@ -317,8 +318,11 @@ async fn check_helm(changer: &Changer<'_>, cilium: &Cilium<'_>) -> Result<()> {
 
 /// Nodes can have joined meanwhile.
 async fn finish(mover: &Mover<'_>) -> Result<()> {
-    let Changer { cli, ui, catalogue, .. } = &**mover.changer;
-    let (now, target) = (access::read(cli, ui, catalogue).await?, &mover.facts.source.target);
+    let Changer { ui, catalogue, .. } = &**mover.changer;
+    let (now, target) = (
+        session::read(mover.cli, ui, catalogue).await?,
+        &mover.facts.source.target,
+    );
     let removal = Removal {
         catalogue,
         cluster: &now.cluster,

@@ -1,9 +1,9 @@
 //! The objects and settings that change during the move. Pure.
 
 use serde_json::{Value, json};
+use upkeep_network::change::{Edit, Object};
 
 use super::facts::{Cilium, LABEL, NAME};
-use crate::change::{Edit, Object};
 
 /// In the pod of the agent.
 const CONFIG: &str = "/host/etc/cni/net.d/05-cilium.conflist";

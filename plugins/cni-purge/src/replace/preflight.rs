@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     cli::RemovalArgs,
-    decide::{doctor::current, gates::Refusal, removal::NodePlan},
+    decide::{configs::current, gates::Refusal, removal::NodePlan},
     facts::Local,
 };
 

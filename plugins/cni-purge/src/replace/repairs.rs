@@ -8,17 +8,17 @@ use upkeep::{
     ssh::Script,
     ui::{command, escape, list},
 };
+use upkeep_network::{
+    access::Access,
+    change::{Changer, Edit},
+    checks::{Setting, take_internal_ip},
+    fix::settings::{Place, obstacle},
+};
 
 use super::facts::Facts;
 use crate::{
-    access::Access,
-    change::{Changer, Edit},
-    decide::{
-        doctor::{Setting, take_internal_ip},
-        gates::Refusal,
-    },
+    decide::gates::Refusal,
     facts::{Agent, Local},
-    fix::settings::{Place, obstacle},
 };
 
 const LOOSEN: Script =
@@ -164,7 +164,7 @@ impl<'a> Repairs<'a> {
                         .map(|link| format!("{link}\n"))
                         .collect::<String>()
                         .as_bytes(),
-                    changer.cli.timeout,
+                    changer.options.timeout,
                 )
                 .await?;
             changer

@@ -5,6 +5,11 @@ use std::{cell::RefCell, collections::BTreeSet};
 use k8s_openapi::api::core::v1::Pod;
 use kube::{ResourceExt as _, api::ListParams};
 use upkeep::{Error, Result, ssh::Host, ui::escape};
+use upkeep_network::{
+    access::Access,
+    change::{Permitted, is_ready},
+    probe::{Kind, Probe},
+};
 
 use super::{
     facts::{Cilium, Facts},
@@ -12,23 +17,22 @@ use super::{
     preflight::is_switched,
 };
 use crate::{
-    access::Access,
-    change::{Permitted, is_ready},
+    cli::Cli,
     decide::{
         Claim,
         claim::{Context, owned},
-        doctor::current,
+        configs::current,
         plan::{Batch, Tool, sandboxes},
         target::Target,
     },
     facts::Local,
-    probe::{Kind, Probe},
 };
 
 /// Routes and identities need a moment to reach all nodes.
 const PROBES: usize = 3;
 
 pub struct Mover<'a> {
+    pub cli: &'a Cli,
     pub changer: &'a Permitted<'a>,
     pub access: &'a Access,
     pub facts: &'a Facts<'a>,
@@ -157,13 +161,13 @@ impl Mover<'_> {
     pub async fn probe(&self, nodes: &[&str], fresh: Option<&str>) -> Result<()> {
         let kinds: Vec<Kind> = Kind::USUAL
             .into_iter()
-            .filter(|kind| *kind != Kind::Dns || !self.changer.cli.removal.ignores("DNS"))
+            .filter(|kind| *kind != Kind::Dns || !self.cli.removal.ignores("DNS"))
             .chain(self.facts.unmasked().map(|_| Kind::Source))
             .collect();
         let probe = Probe {
             access: self.access,
             ui: &self.changer.ui,
-            limit: self.changer.cli.timeout * 2,
+            limit: self.changer.options.timeout * 2,
             kinds: &kinds,
             nodes,
             fresh: fresh.as_slice(),

@@ -4,9 +4,10 @@ use std::net::Ipv4Addr;
 
 use ipnet::Ipv4Net;
 use serde_json::{Value, json};
+use upkeep_network::checks::overhead;
 
 use super::facts::{Cilium, Facts, NAME};
-use crate::{decide::doctor::overhead, facts::RangeSource};
+use crate::facts::RangeSource;
 
 /// A value of the chart, and what it becomes in `cilium-config`.
 pub struct Setting {

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// The process in which the CNI runs.
-pub(crate) fn process_of<'a>(entry: &Entry, local: &'a Local, cluster: &Cluster) -> Option<&'a Process> {
+pub fn process_of<'a>(entry: &Entry, local: &'a Local, cluster: &Cluster) -> Option<&'a Process> {
     let is_in_k3s = || {
         entry
             .k3s_off

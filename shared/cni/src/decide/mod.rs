@@ -2,7 +2,7 @@
 
 pub mod address;
 pub mod claim;
-pub mod doctor;
+pub mod configs;
 pub mod embedded;
 pub mod gates;
 pub mod list;

@@ -59,7 +59,7 @@ impl<'a> Target<'a> {
     }
 
     /// Whether it has set a condition or a taint that keeps pods away from a node.
-    pub(crate) fn keeps_pods_from(&self, node: &ClusterNode) -> bool {
+    pub fn keeps_pods_from(&self, node: &ClusterNode) -> bool {
         let mut entries = self.entries();
         entries.any(|entry| {
             let mut reasons = node.network_unavailable.iter();

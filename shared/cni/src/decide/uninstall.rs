@@ -8,7 +8,7 @@ use upkeep::ui::{command_on, list, rerun};
 
 use super::{
     claim::{Context, config_owners},
-    doctor::configs::{current, is_local_only},
+    configs::{current, is_local_only},
     gates::Refusal,
     plan::sandboxes::{has_plugin, old_shim},
     removal::{NodePlan, Removal},

@@ -20,7 +20,7 @@ impl Local {
     }
 
     /// Whether a call of a program with this argument is unread.
-    pub(crate) fn has_failed(&self, program: &str, argument: &str) -> bool {
+    pub fn has_failed(&self, program: &str, argument: &str) -> bool {
         self.unread.keys().any(|command| {
             let mut words = command.split(' ');
             words.next() == Some(program) && words.any(|word| word == argument)

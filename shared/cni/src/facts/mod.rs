@@ -8,6 +8,8 @@ mod network;
 mod objects;
 mod packets;
 mod runtime;
+#[cfg(test)]
+pub(crate) mod samples;
 mod versions;
 mod words;
 

@@ -126,7 +126,7 @@ impl Rule {
     }
 
     /// All comments.
-    pub(crate) fn comments(&self) -> impl Iterator<Item = Cow<'_, str>> {
+    pub fn comments(&self) -> impl Iterator<Item = Cow<'_, str>> {
         self.values("--comment")
     }
 

@@ -23,7 +23,7 @@ impl Plugin {
 
 impl Local {
     /// The file of a CNI plugin. Runtimes take the first one, whatever it is.
-    pub(crate) fn plugin_file(&self, program: &str) -> Option<(String, &File)> {
+    pub fn plugin_file(&self, program: &str) -> Option<(String, &File)> {
         let files = self.plugin_files.as_ref()?;
         self.runtime.plugin_folders.iter().find_map(|folder| {
             let path = format!("{}/{program}", folder.trim_end_matches('/'));

@@ -147,7 +147,7 @@ pub(crate) fn retire(claims: &[&Claim]) -> Option<Batch> {
 }
 
 /// dockershim and cri-dockerd keep their last configuration until they restart, and the node stays Ready.
-pub(crate) fn unit_with_old_configuration(local: &Local) -> Option<&'static str> {
+pub fn unit_with_old_configuration(local: &Local) -> Option<&'static str> {
     let socket: &str = &local.runtime.socket;
     (runtime_of(socket) == Some("docker") && local.joined_by.is_some()).then_some(if socket == DOCKERSHIM {
         "kubelet"
@@ -281,7 +281,7 @@ fn forget(local: &Local, attached: &[Attached<'_>]) -> Option<Batch> {
 }
 
 /// The path of the shim, if it exists. After a run, it is only left if the node has lost its power meanwhile.
-pub(crate) fn old_shim(local: &Local) -> Option<&str> {
+pub fn old_shim(local: &Local) -> Option<&str> {
     let shim = shim::path(local);
     let mut configs = local.configs.iter().map(|config| config.path.as_str());
     configs.find(|path| *path == shim)

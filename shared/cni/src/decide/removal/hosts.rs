@@ -3,11 +3,11 @@
 
 use super::*;
 use crate::{
-    decide::{
-        doctor::testing::{agent, link, local, node, sandbox, table, with_calico, with_flannel},
-        uninstall::shared_agents,
+    decide::uninstall::shared_agents,
+    facts::{
+        Backend, File, Route,
+        samples::{agent, link, local, node, sandbox, table, with_calico, with_flannel},
     },
-    facts::{Backend, File, Route},
 };
 
 fn removing<T>(cni: &str, cluster: &Cluster, decide: impl Fn(&Removal<'_>) -> T) -> T {

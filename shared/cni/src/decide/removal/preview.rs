@@ -17,16 +17,12 @@ use super::{
 };
 use crate::{
     decide::{
-        doctor::examine,
         target::{Mode, Target},
         unread::{Unread, unread},
     },
     facts::{Backend, Cluster, Local, Machine, NodeResidue, Objects, Policies},
 };
 use upkeep::finding::{Finding, Level};
-
-/// The checks of `doctor` that explain why pods cannot stop.
-const STUCK: [&str; 2] = ["C05", "C09"];
 
 /// What a removal will do.
 pub struct Preview {
@@ -146,14 +142,6 @@ impl Preview {
         } else {
             let nodes = read.into_iter().filter(|node| removal.target.keeps_pods_from(node));
             preview.without_pods = nodes.map(|node| node.name.clone()).collect();
-        }
-        if removal.mode == Mode::Rescue {
-            let here: Vec<&str> = preview.nodes.iter().map(|plan| plan.node.as_str()).collect();
-            // Their hints are not shown, so they need no flags.
-            let (mut findings, _) = examine(machines, removal.cluster, removal.catalogue, &here, &[]);
-            let is_here = |node: &String| here.contains(&node.as_str());
-            findings.retain(|found| STUCK.contains(&found.id) && found.nodes.iter().any(is_here));
-            preview.findings = findings;
         }
         preview
     }

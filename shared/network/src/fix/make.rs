@@ -1,0 +1,249 @@
+//! Makes one repair, verifies it, and undoes it if it has not helped.
+
+use std::time::Instant;
+
+use upkeep::{Error, Result, finding::Level, ssh::Host};
+
+use super::{
+    Fixer, kernel,
+    proof::SETTLING,
+    settings::{Place, flannel_network, old_rules},
+};
+use crate::{
+    access::Access,
+    change::Edit,
+    checks::{Fix, Setting},
+    decide::{
+        claim::Context,
+        configs::used,
+        plan::{Batch, Plan},
+        unread::unread,
+    },
+    diagnosis::Diagnosis,
+    facts::Backend,
+    probe::Report,
+    remedy::{Remedy, Repair},
+};
+
+/// The inverse of a change that was made.
+pub enum Undo {
+    Kernel(Host, kernel::Call),
+    OnNode(Host, Vec<Batch>),
+    Edit(Edit),
+}
+
+/// Why the problem may still exist.
+fn remaining(repair: &Repair, access: &Access, now: &Diagnosis) -> Option<String> {
+    let machines: Vec<_> = access
+        .machines
+        .iter()
+        .filter(|machine| repair.nodes.contains(&machine.node))
+        .cloned()
+        .collect();
+    let gap = unread(&machines, &access.cluster)
+        .into_iter()
+        .find(|gap| gap.level >= Level::Warn);
+    let finding = now.findings.iter().find(|found| repair.is_for(found));
+    let unsurveyed: Option<&String> = repair
+        .nodes
+        .iter()
+        .find(|node| access.local(node).is_some() && !now.survey.hosts.contains_key(*node));
+    gap.map(|gap| gap.evidence)
+        .or(unsurveyed.map(|node| format!("node {node} was not read")))
+        .or(finding.map(|finding| finding.evidence.clone()))
+}
+
+impl Fixer<'_> {
+    /// Reads until it sees as much as before the repairs, so that one slow answer undoes none.
+    pub(super) async fn examine(&self, access: &mut Access) -> Result<Diagnosis> {
+        let mut wait = self.changer.permit.waiting();
+        loop {
+            let now: Result<Diagnosis> = self.doctor.examine(access).await;
+            let missing: Option<String> = now.as_ref().map_or_else(
+                |error| Some(error.to_string()),
+                |now| now.gaps().nth(self.gaps).map(|gap| gap.evidence.clone()),
+            );
+            match missing {
+                Some(why) if wait.pause("for all nodes to answer", &why).await.is_ok() => {}
+                _ => return now,
+            }
+        }
+    }
+
+    /// Returns its state. `traffic` is the last probe.
+    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair, traffic: &mut Report) -> &'static str {
+        let (changer, mut made) = (&self.changer, Vec::<Undo>::new());
+        let work = async {
+            self.verified(access, repair, &mut made).await?;
+            self.keeps(access, traffic).await
+        };
+        let Err(error) = work.await else { return "applied" };
+        changer.ui.error(&error);
+        let mut state = if made.is_empty() { "failed" } else { "undone" };
+        for undo in made.iter().rev() {
+            let undone = match undo {
+                Undo::OnNode(host, batches) => changer.run(host, batches).await,
+                Undo::Kernel(host, call) => kernel::run(changer, host, call).await,
+                Undo::Edit(edit) => changer.undo(edit).await,
+            };
+            if let Err(error) = undone {
+                changer
+                    .ui
+                    .error(&error.hint("the change is not undone; the backup has the previous state"));
+                state = "failed";
+            }
+        }
+        state
+    }
+
+    async fn verified(&self, access: &mut Access, confirmed: &Repair, made: &mut Vec<Undo>) -> Result<()> {
+        // The question and earlier repairs have taken time.
+        let fresh = self
+            .examine(access)
+            .await?
+            .repairs
+            .into_iter()
+            .find(|now| now.id == confirmed.id && now.remedy.is_covered_by(&confirmed.remedy));
+        if let Some(now) = fresh {
+            self.make(
+                access,
+                &Repair {
+                    nodes: &now.nodes & &confirmed.nodes,
+                    ..now
+                },
+                made,
+            )
+            .await?;
+        }
+        let mut wait = self.changer.permit.waiting();
+        let began = Instant::now();
+        loop {
+            let now: Diagnosis = self.examine(access).await?;
+            let Some(why) = remaining(confirmed, access, &now) else {
+                break;
+            };
+            // A change of a node works at once, but a kubelet needs time to try its pods again.
+            let has_waiting_pods: bool = began.elapsed() < SETTLING
+                && access
+                    .cluster
+                    .pod_errors
+                    .iter()
+                    .any(|error| confirmed.nodes.contains(&error.node));
+            if matches!(confirmed.remedy, Remedy::Fix(Fix::OnNode { .. }) | Remedy::Kernel(_)) && !has_waiting_pods {
+                return Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why));
+            }
+            if matches!(confirmed.remedy, Remedy::Fix(Fix::Restart(_)) | Remedy::RestartUnit(_))
+                && !confirmed.problems.is_empty()
+                && began.elapsed() > SETTLING
+            {
+                return Err(Error::failed(format!("the restart for {} has not helped", confirmed.id)).caused_by(why));
+            }
+            wait.pause(&format!("for the repair of {}", confirmed.id), &why).await?;
+        }
+        // The same fault can have crashed the agent on other nodes. If it has not, C29 reports them afterwards.
+        if let Remedy::Fix(Fix::Set(agent, _)) = &confirmed.remedy {
+            let crashed = agent
+                .unready
+                .iter()
+                .filter(|pod| access.locals().any(|(name, _)| name == pod.node));
+            for pod in crashed {
+                if self.changer.await_ready(agent, &pod.node).await.is_err() {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn make(&self, access: &Access, repair: &Repair, made: &mut Vec<Undo>) -> Result<()> {
+        let changer = &self.changer;
+        match &repair.remedy {
+            Remedy::Fix(fix) => self.make_fix(access, repair, fix, made).await?,
+            Remedy::Kernel(steps) => {
+                for node in &repair.nodes {
+                    kernel::change(changer, &access.reach(node)?, steps, made).await?;
+                }
+            }
+            Remedy::FlannelNetwork { agent, old, new } => {
+                let edit: Edit = flannel_network(changer.flannel_map(agent).await?, *old, *new);
+                changer.apply(&edit, "configured").await?;
+                made.push(Undo::Edit(edit));
+                for node in agent.unready.iter().map(|pod| &pod.node).chain(&agent.ready_on) {
+                    changer.stop(agent, node).await?;
+                    changer.await_ready(agent, node).await?;
+                }
+            }
+            Remedy::RestartUnit(unit) => {
+                let restart = upkeep_node::health::Repair::Restart((*unit).to_owned());
+                for node in &repair.nodes {
+                    changer.permit.step().await?;
+                    restart.apply(changer.permit, &access.reach(node)?, None).await?;
+                }
+            }
+            Remedy::Evict(pods) => {
+                let uses_cni = |node: &String| {
+                    access.local(node).is_some_and(|local| {
+                        used(local).any(|plugin| ["calico", "flannel"].contains(&plugin.kind.as_str()))
+                    })
+                };
+                if !repair.nodes.iter().all(uses_cni) {
+                    return Err(Error::failed("no pod was evicted: new ones would get the same network")
+                        .hint("correct the CNI configuration first"));
+                }
+                for pod in pods {
+                    changer.evict(pod).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn make_fix(&self, access: &Access, repair: &Repair, fix: &Fix, made: &mut Vec<Undo>) -> Result<()> {
+        let changer = &self.changer;
+        if let Fix::Set(agent, setting) = fix {
+            let place = Place::of(agent, *setting);
+            let edit = place.edit(changer.get(&place.path, &place.name).await?);
+            changer.apply(&edit, "configured").await?;
+            made.extend(edit.is_needed().then_some(Undo::Edit(edit)));
+            changer.await_rollout(agent).await?;
+        }
+        for node in &repair.nodes {
+            let host = access.reach(node)?;
+            match fix {
+                Fix::OnNode { batches, undo, .. } => {
+                    changer.save_node(&host).await?;
+                    made.extend((!undo.is_empty()).then(|| Undo::OnNode(host.clone(), undo.clone())));
+                    changer.run(&host, batches).await?;
+                }
+                Fix::Restart(agent) => {
+                    changer.stop(agent, node).await?;
+                    changer.await_ready(agent, node).await?;
+                }
+                Fix::Set(agent, setting) => {
+                    changer.await_ready(agent, node).await?;
+                    if let Setting::Backend(backend) = setting {
+                        self.delete_old_rules(access, &host, *backend).await?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The kernel applies both back ends, and the old rules drop the packets of new pods.
+    async fn delete_old_rules(&self, access: &Access, host: &Host, backend: Backend) -> Result<()> {
+        let (changer, mut plan) = (&self.changer, None::<Plan>);
+        let lacks = async || {
+            plan = old_rules(
+                &Context::new(&changer.local(host).await?, &access.cluster, changer.catalogue),
+                backend,
+            );
+            Ok(plan
+                .is_none()
+                .then(|| "Calico has no rules in the new back end".to_owned()))
+        };
+        changer.permit.wait(host.node(), lacks).await?;
+        changer.save_node(host).await?;
+        changer.remove(host, &plan.unwrap_or_default()).await
+    }
+}

@@ -1,0 +1,103 @@
+//! C47: follows the errors behind unexplained symptoms to the paths, names, routes, ports and images that they name.
+
+use std::collections::BTreeSet;
+
+use futures::future::join_all;
+use upkeep::{Result, ssh::Host};
+use upkeep_node::health::methods::{Speaker, follow, read};
+
+use crate::{
+    access::Access,
+    compare::failing::{LAST_ERRORS, shortened, topic},
+    decide::unread::Unread,
+    diagnosis::{Diagnosis, Problem},
+    facts::{Component, Survey},
+    topic::Topic,
+};
+
+/// For how many nodes. More of them mostly share a cause.
+const MOST: usize = 8;
+/// The symptoms that have an error.
+const WITH_ERRORS: [Topic; 4] = [Topic::ProxyDown, Topic::Agent, Topic::Sandboxes, Topic::SystemPod];
+
+/// An error, and what its cause would be about.
+struct Lead<'a> {
+    error: &'a str,
+    speaker: Speaker,
+    topic: Topic,
+}
+
+/// A pod without a sandbox has no error of its own, so those of sandboxes come first.
+fn leads<'a>(access: &'a Access, survey: &'a Survey, node: &str) -> Vec<Lead<'a>> {
+    let errors = access.cluster.pod_errors.iter();
+    let latest = errors
+        .filter(|error| error.node == node && !error.is_stopping)
+        .max_by_key(|error| &error.last_seen);
+    let mut all: Vec<Lead<'a>> = Vec::from_iter(latest.map(|error| Lead {
+        error: &error.message,
+        speaker: Speaker::Node,
+        topic: Topic::Host,
+    }));
+    for pod in survey.pods.iter().filter(|pod| pod.node == node && !pod.is_ready) {
+        let Some(component) = pod.component else { continue };
+        let speaker: Speaker = if component == Component::Dns {
+            Speaker::Pod
+        } else {
+            Speaker::HostNetwork
+        };
+        let errors = survey
+            .errors(pod)
+            .iter()
+            .rev()
+            .take(LAST_ERRORS)
+            .chain(&pod.container.obstacle);
+        all.extend(errors.map(|error| Lead {
+            error,
+            speaker,
+            topic: topic(component),
+        }));
+    }
+    all
+}
+
+pub async fn add_causes(access: &Access, diagnosis: &mut Diagnosis) {
+    let Diagnosis { findings, survey, .. } = &*diagnosis;
+    let open = findings
+        .iter()
+        .filter(|found| WITH_ERRORS.contains(&found.topic) && found.is_unexplained(findings));
+    let failing: BTreeSet<&str> = open.flat_map(|found| &found.nodes).map(String::as_str).collect();
+    let working = access
+        .locals()
+        .map(|(name, _)| name)
+        .filter(|name| !failing.contains(name));
+    let peers: Vec<Host> = working.filter_map(|name| access.host(name)).take(1).collect();
+    let hosts = access
+        .locals()
+        .filter(|(name, _)| failing.contains(name))
+        .filter_map(|(name, _)| access.host(name));
+    let each = hosts.take(MOST).map(async |host| {
+        let leads: Vec<Lead<'_>> = leads(access, survey, host.node());
+        let found = read(&host, &peers, |own, others| {
+            leads
+                .iter()
+                .find_map(|lead| Some((lead, follow(own, others, lead.error, lead.speaker)?)))
+        });
+        Ok(found.await?.map(|(lead, cause)| {
+            Problem::new("C47", lead.topic, host.node(), cause.text)
+                .showing(cause.evidence)
+                .showing([format!("the error: {}", shortened(lead.error))])
+                .hint(cause.hint)
+        }))
+    });
+    let results: Vec<Result<Option<Problem>>> = join_all(each).await;
+    let mut problems: Vec<Problem> = Vec::new();
+    for result in results {
+        match result {
+            Ok(problem) => problems.extend(problem),
+            Err(error) => diagnosis
+                .unread
+                .push(Unread::note(format!("what the errors name: {error}"))),
+        }
+    }
+    diagnosis.add(problems);
+}

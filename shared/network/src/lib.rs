@@ -1,0 +1,24 @@
+//! The diagnosis of the pod network, and its repairs.
+//!
+//! [`access`] reads [`facts`], [`checks`] find problems in them, and the [`probe`] sends packets. [`doctor`] runs these
+//! steps, and [`fix`] makes the repairs.
+#![expect(missing_docs, reason = "most items need no more than their names")]
+
+pub mod access;
+pub mod change;
+pub mod checks;
+mod compare;
+pub mod descriptions;
+mod diagnosis;
+pub mod doctor;
+pub mod facts;
+pub mod fix;
+mod follow;
+mod full_pool;
+pub mod options;
+pub mod probe;
+mod remedy;
+pub mod topic;
+mod traffic;
+
+use upkeep_cni::{act, catalogue, decide, gather};
