@@ -33,6 +33,16 @@ const FINALIZE: &[&[&str]] = &[
     &["commands"],
 ];
 const CNI: &[&[&str]] = &[&["facts"], &["catalogue"], &["gather"], &["decide"], &["act"]];
+const NETWORK: &[&[&str]] = &[
+    &["descriptions", "options", "topic"],
+    &["facts"],
+    &["remedy", "access"],
+    &["change", "problem"],
+    &["probe", "checks"],
+    &["diagnosis", "follow"],
+    &["doctor"],
+    &["fix"],
+];
 const CNI_PURGE: &[&[&str]] = &[&["cli", "render"], &["session"], &["purge"], &["replace"], &["run"]];
 const ETCD: &[&[&str]] = &[
     &["id", "version", "wire", "exposition", "histogram"],
@@ -163,6 +173,7 @@ fn no_import_runs_up() {
     assert_eq!(breaches("cni-purge", CNI_PURGE), BTreeSet::new());
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
     assert_eq!(breaches("../shared/drain", DRAIN), BTreeSet::new());
+    assert_eq!(breaches("../shared/network", NETWORK), BTreeSet::new());
     assert_eq!(breaches("../shared/etcd", ETCD), BTreeSet::new());
 }
 

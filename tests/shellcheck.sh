@@ -25,7 +25,7 @@ join health-read shared/node/src/health/read.sh
 join health-repair shared/node/src/health/repair.sh
 join cni-gather shared/cni/src/gather/node/gather.sh
 join cni-apply shared/cni/src/act/node/apply.sh
-join cni-survey shared/network/src/facts/survey.sh
+join cni-details shared/network/src/facts/details.sh
 join cni-kernel shared/network/src/fix/kernel.sh
 # SC3013: all shells on nodes have `test -ef`. SC2120: each script uses only a part of the functions.
 shellcheck --shell=sh --severity=warning --exclude=SC3013,SC2120 "$joined"/*.sh

@@ -5,7 +5,10 @@
 mod bundle;
 
 pub use self::bundle::{Bundle, K3S, RKE2, Role};
-use crate::ui::quoted;
+use crate::{
+    hint::{Hints, run, say},
+    ui::quoted,
+};
 
 /// The folder of the kubeconfigs of a node.
 pub const KUBERNETES: &str = "/etc/kubernetes";
@@ -125,23 +128,26 @@ impl Installer {
     }
 
     /// `with Kubespray: 'ansible-playbook ...'`, for jobs in this order. Nothing if it lacks a command for one.
-    pub fn hint(&self, jobs: &[Job], node: &str) -> Option<String> {
+    pub fn hint(&self, jobs: &[Job], node: &str) -> Option<Hints> {
         let command = |job: &Job| {
             let (_, line) = self.commands.iter().find(|(known, _)| known == job)?;
-            Some(format!("'{}'", line.replace("NODE", &quoted(node))))
+            Some(line.replace("NODE", &quoted(node)))
         };
         let commands: Vec<String> = jobs.iter().map(command).collect::<Option<_>>()?;
         // Without a key on its first node, Kubespray creates a new CA for etcd, and distributes it.
         let order: String = match jobs {
             [Job::Demote, ..] => format!(
-                "first move {node} to the end of the groups kube_control_plane and etcd in the inventory, or etcd gets a new CA; then "
+                "first move {node} to the end of the groups kube_control_plane and etcd in the inventory, or etcd gets a new CA"
             ),
             [Job::RestoreEtcd] => {
-                "first put a surviving node first in the groups kube_control_plane and etcd of the inventory, or etcd gets a new CA; then ".to_owned()
+                "first put a surviving node first in the groups kube_control_plane and etcd of the inventory, or etcd gets a new CA".to_owned()
             }
             _ => String::new(),
         };
-        Some(format!("{order}with {}: {}", self.name, commands.join(", then ")))
+        let (first, later) = commands.split_first()?;
+        let then: &str = if order.is_empty() { "" } else { "then " };
+        let begin: Hints = say(order).and(run(format!("{then}with {}", self.name), first));
+        Some(later.iter().fold(begin, |hints, line| hints.and(run("then", line))))
     }
 }
 
@@ -170,7 +176,7 @@ mod tests {
     #[test]
     fn the_order_of_the_inventory_comes_before_a_command_that_could_replace_the_ca() {
         for jobs in [&[Job::Demote, Job::Remove][..], &[Job::RestoreEtcd]] {
-            let hint: String = KUBESPRAY.hint(jobs, "cp1").unwrap_or_default();
+            let hint: String = KUBESPRAY.hint(jobs, "cp1").unwrap_or_default().to_string();
             assert!(
                 hint.starts_with("first ") && hint.contains("kube_control_plane and etcd"),
                 "{hint}"
@@ -181,9 +187,12 @@ mod tests {
     #[test]
     fn a_hint_has_the_name_of_the_node() {
         assert_eq!(KUBEADM.hint(&[Job::Remove], "w1"), None);
-        let hint: String = KUBESPRAY.hint(&[Job::Remove, Job::AddWorker], "w1").unwrap_or_default();
+        let hint: String = KUBESPRAY
+            .hint(&[Job::Remove, Job::AddWorker], "w1")
+            .unwrap_or_default()
+            .to_string();
         assert!(
-            hint.contains("-e node=w1', then '") && hint.ends_with("--limit=w1'"),
+            hint.contains("-e node=w1'; then: '") && hint.ends_with("--limit=w1'"),
             "{hint}"
         );
     }

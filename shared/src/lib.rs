@@ -14,6 +14,7 @@ pub mod discovery;
 pub mod endpoint;
 pub mod error;
 pub mod finding;
+pub mod hint;
 pub mod input;
 pub mod installer;
 pub mod lock;
@@ -24,6 +25,7 @@ pub mod node;
 pub mod output;
 pub mod pods;
 mod random;
+pub mod record;
 pub mod report;
 pub mod sandbox;
 pub mod signals;
@@ -66,7 +68,7 @@ pub fn run(ui: &ui::Ui, format: Option<output::Format>, work: impl Future<Output
             && format.is_document()
             && error.exit() != Exit::Usage
             && !ui.has_printed_data()
-            && let Err(unwritten) = output::outcome(ui, format, "Failure", None::<()>, Some(error))
+            && let Err(unwritten) = output::outcome("Failure", None::<()>, Some(error)).print(ui, format)
         {
             ui.error(&unwritten);
         }

@@ -1,4 +1,4 @@
-//! Types that all plugins share: objects, findings, and facts that may be unknown. Plain data.
+//! Types that all plugins share: objects, and facts that may be unknown. Plain data.
 
 use serde::Serialize;
 
@@ -46,79 +46,6 @@ impl std::fmt::Display for ObjRef {
         match &self.namespace {
             Some(ns) => write!(f, "{} {}/{}", self.kind, ns, self.name),
             None => write!(f, "{}/{}", self.kind, self.name),
-        }
-    }
-}
-
-/// How much a finding matters.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Severity {
-    /// Good to know; changes nothing.
-    Info,
-    /// The run continues, but the user should know it first.
-    Warning,
-    /// The run must not start, because of a safety rule.
-    Refusal,
-}
-
-/// A problem or a fact for the user. The same finding is a warning, a row of the preview and an element of the JSON
-/// document.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Finding {
-    /// Stable, documented identifier: `budget-never`, `local-data`.
-    pub id: &'static str,
-    /// How much it matters.
-    pub severity: Severity,
-    /// The objects. Several objects with the same problem are one finding.
-    pub subjects: Vec<ObjRef>,
-    /// The evidence, as a sentence without a final period.
-    pub evidence: String,
-    /// The next action or command.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub hint: Option<String>,
-}
-
-impl Finding {
-    /// A finding without subjects and hint.
-    pub fn new(id: &'static str, severity: Severity, evidence: impl Into<String>) -> Self {
-        Self {
-            id,
-            severity,
-            subjects: Vec::new(),
-            evidence: evidence.into(),
-            hint: None,
-        }
-    }
-
-    /// Good to know.
-    pub fn info(id: &'static str, evidence: impl Into<String>) -> Self {
-        Self::new(id, Severity::Info, evidence)
-    }
-
-    /// To know before the run continues.
-    pub fn warning(id: &'static str, evidence: impl Into<String>) -> Self {
-        Self::new(id, Severity::Warning, evidence)
-    }
-
-    /// The run must not start.
-    pub fn refusal(id: &'static str, evidence: impl Into<String>) -> Self {
-        Self::new(id, Severity::Refusal, evidence)
-    }
-
-    /// Sets its objects.
-    pub fn about(self, subjects: impl IntoIterator<Item = ObjRef>) -> Self {
-        Self {
-            subjects: subjects.into_iter().collect(),
-            ..self
-        }
-    }
-
-    /// Sets the next action or command.
-    pub fn hint(self, hint: impl Into<String>) -> Self {
-        Self {
-            hint: Some(hint.into()),
-            ..self
         }
     }
 }

@@ -4,7 +4,10 @@
 
 use k8s_openapi::api::core::v1::Event;
 
-use crate::ui::command;
+use crate::{
+    hint::{Hints, run},
+    ui::command,
+};
 
 /// The reason of the kubelet's Event if it cannot stop a container or a sandbox.
 pub const FAILED_KILL: &str = "FailedKillPod";
@@ -32,10 +35,10 @@ pub fn network_failure(events: &[Event], uid: &str) -> Option<String> {
 }
 
 /// The next step for such a pod on this node.
-pub fn hint(node: &str) -> String {
+pub fn hint(node: &str) -> Hints {
     let doctor = command(
         "kubectl cni-purge doctor",
         [format!("--node={node}").as_str(), "--sudo"],
     );
-    format!("'{doctor}' finds out why the CNI plugin fails")
+    run("to find out why the CNI plugin fails", doctor)
 }

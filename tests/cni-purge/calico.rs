@@ -79,8 +79,8 @@ fn c03_c08_calico_runs_and_is_removed() {
     look(&["doctor", nodes, "--only=C08", &server]).expect(1).says(&server);
     let seen = look(&["doctor", nodes, "--only=C08", "-o", "json"]).expect(1).json();
     let findings = seen["findings"].as_array().unwrap().iter();
-    let affected = findings.flat_map(|finding| finding["nodes"].as_array().into_iter().flatten());
-    let affected: BTreeSet<&str> = affected.filter_map(Value::as_str).collect();
+    let affected = findings.flat_map(|finding| finding["subjects"].as_array().into_iter().flatten());
+    let affected: BTreeSet<&str> = affected.filter_map(|node: &Value| node["name"].as_str()).collect();
     assert_eq!(affected, BTreeSet::from(["cp1", "cp2"]), "{seen:#}");
     assert!(seen.to_string().contains("Calico was removed, but left "), "{seen:#}");
 }

@@ -25,8 +25,8 @@ fn c01_containerd_uses_the_first_of_several_configurations() {
     let found = node.finding("C01");
     let evidence = "node cp1: the runtime uses 10-pods.conflist and ignores 20-old.conflist";
     assert_eq!(
-        (&found["level"], &found["evidence"]),
-        (&json!("WARN"), &json!(evidence))
+        (&found["severity"], &found["evidence"]),
+        (&json!("warning"), &json!(evidence))
     );
 
     // Cilium was removed, but not its configuration.
@@ -35,8 +35,8 @@ fn c01_containerd_uses_the_first_of_several_configurations() {
     let evidence = "node cp1: the runtime uses 05-cilium.conflist and ignores 10-pods.conflist, 20-old.conflist, but the CNI \
                     of the first one is not installed";
     assert_eq!(
-        (&found["level"], &found["evidence"]),
-        (&json!("CRIT"), &json!(evidence))
+        (&found["severity"], &found["evidence"]),
+        (&json!("critical"), &json!(evidence))
     );
 
     // The commands in the hints solve both problems.
@@ -58,8 +58,8 @@ fn c02_containerd_cannot_run_a_plugin() {
     let found = node.finding("C02");
     let evidence = "node cp1: the CNI plugin portmap is not in /opt/cni/bin";
     assert_eq!(
-        (&found["level"], &found["evidence"]),
-        (&json!("CRIT"), &json!(evidence))
+        (&found["severity"], &found["evidence"]),
+        (&json!("critical"), &json!(evidence))
     );
 
     node.host()

@@ -120,9 +120,9 @@ impl Node {
     /// Runs the command in the hint of a finding.
     #[track_caller]
     pub fn follow(&self, finding: &Value) {
-        let hint = finding["hint"].as_str().unwrap();
-        let command = hint.strip_prefix("on node cp1, as root: '");
-        let command = command.and_then(|command| command.strip_suffix('\'')).expect(hint);
+        let hint: &Value = &finding["hints"][0];
+        assert_eq!(hint["nodes"], serde_json::json!(["cp1"]), "{finding:#}");
+        let command: &str = hint["command"].as_str().unwrap();
         self.host().exec(&["sh", "-c", command]).expect(0);
     }
 }

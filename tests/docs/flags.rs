@@ -116,7 +116,7 @@ fn a_flag_is_the_same_in_each_plugin() {
     let page = read("docs/reference/common.md");
     let documented = page
         .lines()
-        .filter(|line| line.starts_with("| `"))
+        .filter(|line| line.starts_with("| `-"))
         .map(|line| line.rsplit_once(" | ").unwrap().0);
     assert_eq!(
         documented.collect::<Vec<&str>>(),

@@ -6,6 +6,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stdout, clippy::print_stderr)]
 
 mod etcd;
+mod facts;
 mod guard;
 mod healthy;
 mod judge;
@@ -72,6 +73,7 @@ fn one(seat: &str, folder: &str, name: &str) -> Result<()> {
     site.begin();
     (drill.run)(&site);
     site.last_judgement();
+    site.keep_facts(name);
     Ok(())
 }
 

@@ -108,7 +108,8 @@ impl Site {
         shell
             .env("HOME", folder)
             .env("XDG_STATE_HOME", self.state.path())
-            .env("KUBECONFIG", self.cluster.kubeconfig());
+            .env("KUBECONFIG", self.cluster.kubeconfig())
+            .envs(self.facts_folder().map(|folder| ("UPKEEP_FACTS", folder)));
         shell
     }
 

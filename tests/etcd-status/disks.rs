@@ -32,7 +32,7 @@ fn p1_p2_p5_a_slow_disk() {
         p2.starts_with("backend commit takes ") && p2.contains(&format!("on cp{leader}")),
         "{p2}"
     );
-    assert_eq!(findings(&seen, "P1")[0]["level"], "WARN");
+    assert_eq!(findings(&seen, "P1")[0]["severity"], "warning");
     assert_eq!(seen["verdict"], "OK", "slow is not dead");
 }
 

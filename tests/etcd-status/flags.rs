@@ -53,7 +53,7 @@ fn m9_could_bootstrap_a_new_cluster() {
         evidence_of(&seen, "M9"),
         "if cp1 loses its data directory, it bootstraps a new cluster: its --initial-cluster names no other member"
     );
-    assert_eq!(findings(&seen, "M9")[0]["level"], "INFO");
+    assert_eq!(findings(&seen, "M9")[0]["severity"], "info");
 }
 
 /// The member listens on another port than its peer URL. It works, because it connects to the others.

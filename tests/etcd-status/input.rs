@@ -145,7 +145,7 @@ fn other_ports_of_etcd() {
         (format!("http://{ip}:2381"), "this is the metrics port"),
         (format!("https://{ip}:2380"), "port 2380 is for the other members"),
         (format!("http://{ip}:2379"), "begin it with https://"),
-        (format!("https://{ip}:2382"), "shows whether etcd runs"),
+        (format!("https://{ip}:2382"), "to see whether etcd runs"),
     ] {
         let ran = run(plain(&[&["--endpoints", &url], &certificates[..]].concat())).expect(1);
         ran.says("UNKNOWN: cannot query any member").says("WARN W1").says(hint);

@@ -215,8 +215,8 @@ fn q5_an_election_that_does_not_end() {
         "there is no leader, although 3 of 3 voters answer: elections keep failing"
     );
     assert_eq!(
-        (&findings(&seen, "Q5")[0]["level"], &seen["verdict"]),
-        (&"CRIT".into(), &"LOST".into())
+        (&findings(&seen, "Q5")[0]["severity"], &seen["verdict"]),
+        (&"critical".into(), &"LOST".into())
     );
 }
 
@@ -269,8 +269,8 @@ fn r4_leaders_that_change() {
     let evidence = evidence_of(&seen, "R4");
     assert!(evidence.starts_with("the leader changed "), "{evidence}");
     assert_eq!(
-        (&findings(&seen, "R4")[0]["level"], &seen["exitCode"]),
-        (&"WARN".into(), &1.into())
+        (&findings(&seen, "R4")[0]["severity"], &seen["exitCode"]),
+        (&"warning".into(), &1.into())
     );
     // Four changes per hour are normal, but not in a minute.
     (0..4).for_each(|_| lead(&etcd));
@@ -278,8 +278,8 @@ fn r4_leaders_that_change() {
     let evidence = evidence_of(&seen, "R4");
     assert!(evidence.contains(" leader changes since it started "), "{evidence}");
     assert_eq!(
-        (&findings(&seen, "R4")[0]["level"], &seen["exitCode"]),
-        (&"INFO".into(), &0.into())
+        (&findings(&seen, "R4")[0]["severity"], &seen["exitCode"]),
+        (&"info".into(), &0.into())
     );
 }
 

@@ -41,7 +41,7 @@ fn m2_a_learner_does_not_count() {
     etcd.join(ETCD);
     let seen = wait_for("the learner to have all data", DEFAULT_TIMEOUT, || {
         let seen = document(&etcd);
-        let ready = findings(&seen, "M2").iter().any(|m2| m2["level"] == "INFO");
+        let ready = findings(&seen, "M2").iter().any(|m2| m2["severity"] == "info");
         (ready && seen["exitCode"] == 0 && row_of(&seen, "cp4") == Some("Learner".to_owned())).then_some(seen)
     });
     assert_eq!(row(&seen, "cp4")["lag"], 0);

@@ -43,10 +43,9 @@ fn a_snapshot_with_and_without_a_quorum(release: &str) {
         ),
         (0o600, 1)
     );
-    assert_eq!(
-        run(plain(&["snapshot", "verify", file, "-o", "json"])).expect(0).json(),
-        saved
-    );
+    let mut verified = run(plain(&["snapshot", "verify", file, "-o", "json"])).expect(0).json();
+    verified["time"] = saved["time"].clone();
+    assert_eq!(verified, saved);
     paste(&format!("etcdutl snapshot restore {file} --data-dir={file}.data")).expect(0);
     look(&etcd, &["snapshot", "save", file]).expect(3).says("--yes");
     look(&etcd, &["snapshot", "save", folder.path().to_str().unwrap()]).expect(2);

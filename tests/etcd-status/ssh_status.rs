@@ -42,12 +42,12 @@ fn m12_stopped_nodes_with_and_without_sudo() {
     is_lost(&seen);
     let stopped = findings(&seen, "M12");
     assert_eq!(stopped.len(), 3, "{seen:#}");
-    let hint = stopped[0]["hint"].as_str().unwrap();
+    let hint = testsupport::hints_of(stopped[0]);
     let command = "move it back: 'kubectl etcd-status recover";
     assert!(hint.starts_with(command) && hint.contains(" --timeout=15s"), "{hint}");
-    let hint = stopped[2]["hint"].as_str().unwrap();
+    let hint = testsupport::hints_of(stopped[2]);
     let command = "on node cp3, as root: 'findmnt -T /var/lib/etcd'";
-    assert!(hint.starts_with(command), "{hint}");
+    assert!(hint.contains(command), "{hint}");
 
     // Other users do not see everything, which proves nothing.
     let user: Vec<String> = root.iter().filter(|flag| *flag != "--sudo").cloned().collect();

@@ -161,7 +161,10 @@ fn h1_is_quiet_while_members_compact() {
         }
         let mut compact = etcd.command(&["compact", &revision.to_string()]);
         let compacting = compact.stdout(std::process::Stdio::null()).spawn();
-        look(&etcd, &[]).expect(0).says_nothing_of("H1");
+        assert_eq!(
+            look(&etcd, &["-o", "json"]).expect(0).json()["findings"],
+            serde_json::json!([])
+        );
         assert!(compacting.unwrap().wait().unwrap().success());
     }
 }

@@ -141,6 +141,8 @@ fn what_somebody_else_did_stays() {
     {
       "kind": "Uncordon",
       "version": 2,
+      "time": "DATE",
+      "verdict": "INCOMPLETE",
       "dryRun": "none",
       "nodes": [
         {
@@ -250,7 +252,7 @@ fn missing_rights_to_tell_are_named_once() {
     let without = rights(&["patch nodes/status", "create events"]);
     let config = place.cluster().user_kubeconfig("told-rights", &without);
     let ran = kit::run(place.command(&config, &["--force"])).expect(0);
-    assert_run!(in_any_order(&ran), @"
+    assert_run!(in_any_order(&ran), @r"
     evicting pod told-rights/one
     evicting pod told-rights/two
     node/told-rights-a cordoned
@@ -264,7 +266,7 @@ fn missing_rights_to_tell_are_named_once() {
     told-rights-a: drained in TIME; 2 pods gone: 2 without a replacement
       hint: after the maintenance, run 'kubectl evacuate told-rights-a --uncordon'
     Note: the backup has 2 deleted objects: told-rights/one, told-rights/two
-      hint: 'kubectl apply -f SAVED' restores them
+      hint: to restore them: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
     let back = kit::run(place.command(&config, &["--uncordon"])).expect(0);

@@ -197,6 +197,7 @@ pub fn filters() -> Vec<(&'static str, &'static str)> {
         r"(?m)^Warning: .*finalizer batch\.kubernetes\.io/job-tracking.*\n( +hint: .*\n)?",
         "",
     ));
+    filters.push((r#""time": "[^"]+""#, r#""time": "DATE""#));
     // Before the next filter, because the name of the folder ends with a process ID.
     filters.push((r"/\S+/kubectl-upkeep/evacuate/[^\s/]+/[-0-9TZ]+", "SAVED"));
     filters.push((r"-[bcdfghjklmnpqrstvwxz2456789]{5}\b", "-HASH"));

@@ -172,7 +172,7 @@ fn rights_over_a_dead_node() {
     live.wait_for("node/rbac-dead-a tainted");
     dead.collect();
     let ran = live.finish().expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/rbac-dead-a cordoned
     evicting pod rbac-dead/stuck
     node/rbac-dead-a tainted
@@ -186,7 +186,7 @@ fn rights_over_a_dead_node() {
     rbac-dead-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate rbac-dead-a --uncordon'
     Note: the backup has 1 deleted object: rbac-dead/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
     dead.assert_lifted(&ran.text());
@@ -230,7 +230,7 @@ fn rights_to_remove_a_node() {
     --- stderr
     node/rbac-delete-a: 0 pods leave
     Warning: the kubelet of node/rbac-delete-a is running: when it restarts, it registers the node again, without the cordon
-      hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
+      hint: after the deletion, on node rbac-delete-a, as root: 'systemctl disable --now kubelet'
     Note: --delete first asks for confirmation; --yes confirms
     --- exit Some(0)
     "#);
@@ -241,10 +241,10 @@ fn rights_to_remove_a_node() {
     node "rbac-delete-a" deleted
     --- stderr
     Warning: the kubelet of node/rbac-delete-a is running: when it restarts, it registers the node again, without the cordon
-      hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
+      hint: after the deletion, on node rbac-delete-a, as root: 'systemctl disable --now kubelet'
     rbac-delete-a: drained and deleted from the cluster in TIME; 0 pods gone
     Note: the backup has 1 deleted object: rbac-delete-a
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     "#);
 }

@@ -101,7 +101,7 @@ fn saved_pods_come_back() {
     }
     assert_eq!((mode(&folder), mode(&folder.join("raw"))), (0o700, 0o700));
     ran.says(&format!("kubectl apply -f {}'", folder.display()));
-    assert_run!(in_any_order(&wherever(&ran)), @"
+    assert_run!(in_any_order(&wherever(&ran)), @r"
     evicting pod savep/alone
     evicting pod savep/other
     evicting pod savep/web-HASH
@@ -116,7 +116,7 @@ fn saved_pods_come_back() {
     savep-a: drained in TIME; 3 pods gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate savep-a --uncordon'
     Note: the backup has 2 deleted objects: savep/alone, savep/other
-      hint: 'kubectl apply -f SAVED' restores them
+      hint: to restore them: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
 
@@ -153,7 +153,7 @@ fn saved_is_in_the_document() {
     assert_eq!(finding["subjects"][0]["name"], "alone");
     let folder = saved(&place, state.path());
     assert_eq!(names(&inside(&folder)), ["001-pod-saveo-alone.yaml", "raw"]);
-    let hint = finding["hint"].as_str().unwrap();
+    let hint = testsupport::hints_of(finding);
     assert!(
         hint.contains(&format!("'kubectl apply -f {}'", folder.display())),
         "{hint}"

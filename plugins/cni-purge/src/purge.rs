@@ -9,14 +9,14 @@ use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     backup::Backup,
+    finding::Finding,
     maintenance::{Maintenance, Permit, Question},
     output::Format,
     ui::{Ui, escape, list},
 };
-use upkeep_network::access::Access;
+use upkeep_network::{access::Access, diagnosis::NetworkDiagnosis, facts::Facts, options::Scope};
 
-use self::installed::Installed;
-use self::never_restarted::NeverRestarted;
+use self::{installed::Installed, never_restarted::NeverRestarted};
 use crate::{
     catalogue::Catalogue,
     cli::{COMMANDS, Cli},
@@ -47,6 +47,18 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str, mode: Opt
     .await
 }
 
+/// What `doctor` knows about the pods that cannot stop on the nodes of a removal.
+fn why_pods_are_stuck(facts: &Facts, catalogue: &Catalogue, preview: &Preview) -> Vec<Finding> {
+    let scope = Scope {
+        nodes: preview.nodes.iter().map(|plan| plan.node.clone()).collect(),
+        only: ["C05", "C09"].map(str::to_owned).into(),
+        ..Scope::default()
+    };
+    let all = NetworkDiagnosis::of(facts, catalogue, &scope, &[]).findings.into_iter();
+    let of_nodes = all.filter(|found| scope.nodes.iter().any(|node| found.is_on(node)));
+    of_nodes.map(|found| found.finding).collect()
+}
+
 /// The same after the nodes were read. As the last part of a move, it prints no document and makes no Velero backup.
 pub async fn remove(
     cli: &Cli,
@@ -58,13 +70,13 @@ pub async fn remove(
 ) -> Result<Exit> {
     let title = &target.entry.title;
     let hint = session::without_cluster(cli);
-    refuse(title, unread_cluster(&access.cluster)).map_err(|error| error.hint(hint))?;
+    refuse(title, unread_cluster(&access.facts.cluster)).map_err(|error| error.hint(hint))?;
     if mode != Mode::Uninstall {
-        refuse(title, cluster_refusals(&access.cluster, target))?;
+        refuse(title, cluster_refusals(&access.facts.cluster, target))?;
     }
     let removal = Removal {
         catalogue,
-        cluster: &access.cluster,
+        cluster: &access.facts.cluster,
         target,
         mode,
     };
@@ -74,20 +86,22 @@ pub async fn remove(
         Some(connection) => Some(objects::read(connection, target.entries()).await?),
         None => None,
     };
-    let mut preview = Preview::new(&removal, &access.machines, objects.as_ref());
+    let mut preview = Preview::new(&removal, &access.facts.machines, objects.as_ref());
     if mode == Mode::Rescue {
-        let here: Vec<&str> = preview.nodes.iter().map(|plan| plan.node.as_str()).collect();
-        // Their hints are not shown, so they need no flags.
-        let (mut findings, _) =
-            upkeep_network::checks::examine(&access.machines, &access.cluster, catalogue, &here, &[]);
-        let is_here = |node: &String| here.contains(&node.as_str());
-        findings.retain(|found| ["C05", "C09"].contains(&found.id) && found.nodes.iter().any(is_here));
-        preview.findings = findings;
+        preview.findings = why_pods_are_stuck(&access.facts, catalogue, &preview);
     }
     let installed = match (connection, &mut objects) {
         (Some(connection), Some(objects)) if mode == Mode::Uninstall => {
-            let (installed, refusals) =
-                Installed::read(cli, connection, &removal, &access.machines, &preview, objects, false).await?;
+            let (installed, refusals) = Installed::read(
+                cli,
+                connection,
+                &removal,
+                &access.facts.machines,
+                &preview,
+                objects,
+                false,
+            )
+            .await?;
             refuse(title, refusals)?;
             preview.objects = objects.names();
             preview.uninstall = Some(installed.preview(ui, &preview).await?);
@@ -110,6 +124,7 @@ pub async fn remove(
     )?;
     // A node can have 50,000 rules, so only its compressed output is kept.
     for local in access
+        .facts
         .machines
         .iter_mut()
         .filter_map(|machine| machine.local.as_mut().ok())

@@ -86,7 +86,7 @@ async fn show_list(cli: &Cli, ui: &Ui, cnis: &[String]) -> Result<Exit> {
     }
     let (cluster, machines) = session::with(cli, ui, async |access, _| {
         access.read(ui, &catalogue).await?;
-        Ok((take(&mut access.cluster), take(&mut access.machines)))
+        Ok((take(&mut access.facts.cluster), take(&mut access.facts.machines)))
     })
     .await?;
     let format = cli.output.unwrap_or_default();

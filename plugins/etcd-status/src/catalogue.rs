@@ -109,16 +109,12 @@ mod tests {
         let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
         for file in files.filter(|file| file.is_file()) {
             let text = std::fs::read_to_string(file).unwrap();
-            for part in text.split("Finding::new(").skip(1) {
-                let id = part
-                    .trim_start()
-                    .strip_prefix('"')
-                    .and_then(|rest| rest.split('"').next());
-                used.insert(
-                    id.unwrap_or_else(|| panic!("the ID is not a literal: {part:.40}"))
-                        .to_owned(),
-                );
-            }
+            let code: &str = text.split("#[cfg(test)]").next().unwrap_or_default();
+            let is_id = |word: &&str| {
+                let mut letters = word.chars();
+                letters.next().is_some_and(|first| first.is_ascii_uppercase()) && letters.as_str().parse::<u8>().is_ok()
+            };
+            used.extend(code.split('"').filter(is_id).map(str::to_owned));
         }
         let known: std::collections::BTreeSet<String> = CHECKS.ids().map(str::to_owned).collect();
         assert_eq!(used, known);

@@ -10,7 +10,7 @@ use upkeep::{
     ssh::{Choice, Hosts, NAME_THE_NODES, Pending, SshArgs, suggest_address},
     ui::{Ui, escape, human_duration, list},
 };
-use upkeep_etcd::{HostState, connect, kubernetes, look, own_command, tools};
+use upkeep_etcd::{HostState, connect, kubernetes, observe, own_command, tools};
 
 use crate::{cli::Cli, render};
 
@@ -33,7 +33,7 @@ pub async fn run(cli: &Cli, ui: &Ui, names: &[String]) -> Result<Exit> {
     let (tools, limit) = (tools(), cli.timeout * LOGIN);
     let pending = Pending::default();
     let asked = join_all(nodes.iter().map(async |node| {
-        let answer = look(&hosts, node, &args.ssh_hosts, &tools, limit);
+        let answer = observe(&hosts, node, &args.ssh_hosts, &tools, limit);
         pending.until(&escape(&node.name_any()), answer).await
     }));
     let waiting = |names: &str| format!("waiting for {names}, for up to {}", human_duration(limit));

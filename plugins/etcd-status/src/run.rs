@@ -5,7 +5,7 @@ use std::path::Path;
 use serde::Serialize;
 use upkeep::{Exit, Result, args::DryRun, checks, client::log_to_stderr, ui::Ui};
 use upkeep_etcd::{
-    Access, Diagnosis, Examination, Facts, Verdict, changes, operate, own_command, save_snapshot, usage,
+    Access, EtcdDiagnosis, Examination, Facts, Verdict, changes, operate, own_command, save_snapshot, usage,
     verify_snapshot,
 };
 
@@ -60,7 +60,11 @@ pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
             };
             let report = operate(&open(cli, ui).await?, &operation, &consent, &lines).await;
             if let Some(format) = form.document() {
-                upkeep::output::outcome(ui, format, "EtcdOperation", Some(&report), report.error.as_ref())?;
+                let mut document = upkeep::output::outcome("EtcdOperation", Some(&report), report.error.as_ref());
+                if let Some(verdict) = report.verdict {
+                    document.verdict = verdict.to_string();
+                }
+                document.print(ui, format)?;
             }
             report.error.map_or(Ok(Exit::Done), Err)
         }
@@ -100,7 +104,7 @@ async fn open(cli: &Cli, ui: &Ui) -> Result<Access> {
         .map_err(|error| cli.about_user(error))
 }
 
-async fn status(cli: &Cli, access: &Access) -> (Facts, Diagnosis) {
+async fn status(cli: &Cli, access: &Access) -> (Facts, EtcdDiagnosis) {
     let (facts, diagnosis) = access.diagnose_with(Examination::Whole).await;
     (facts, diagnosis.filtered(&cli.only, &cli.skip))
 }
@@ -108,7 +112,7 @@ async fn status(cli: &Cli, access: &Access) -> (Facts, Diagnosis) {
 /// Programs get a document also after an error.
 fn print<T: Serialize>(ui: &Ui, form: Form, kind: &'static str, result: Result<T>, show: impl Fn(&T)) -> Result<Exit> {
     match form.document() {
-        Some(format) => upkeep::output::outcome(ui, format, kind, result.as_ref().ok(), result.as_ref().err())?,
+        Some(format) => upkeep::output::outcome(kind, result.as_ref().ok(), result.as_ref().err()).print(ui, format)?,
         None => result.iter().for_each(show),
     }
     result.map(|_| Exit::Done)
@@ -138,7 +142,7 @@ async fn what_if(cli: &Cli, ui: &Ui, words: &[String]) -> Result<Exit> {
 }
 
 /// Repeats until a signal arrives or the reader of stdout is gone.
-async fn watch(cli: &Cli, ui: &Ui, access: &Access, mut before: Diagnosis) -> Result<Exit> {
+async fn watch(cli: &Cli, ui: &Ui, access: &Access, mut before: EtcdDiagnosis) -> Result<Exit> {
     loop {
         if ui.stdout_is_gone() || ui.stdout_error().is_some() {
             return Ok(exit(&before));
@@ -153,6 +157,6 @@ async fn watch(cli: &Cli, ui: &Ui, access: &Access, mut before: Diagnosis) -> Re
     }
 }
 
-fn exit(diagnosis: &Diagnosis) -> Exit {
+fn exit(diagnosis: &EtcdDiagnosis) -> Exit {
     if diagnosis.is_bad() { Exit::Failed } else { Exit::Done }
 }

@@ -6,8 +6,9 @@ use k8s_openapi::api::core::v1 as core;
 use tokio::time::{Instant, sleep_until, timeout_at};
 use upkeep::{
     Error, Exit, Result,
+    finding::Finding,
+    hint::{Hints, run},
     output::Format,
-    report::Finding,
     signals::Signals,
     ui::{Ui, command, plural},
 };
@@ -213,10 +214,10 @@ impl After<'_> {
         }
         let mut causes: Causes = causes?;
         // A budget and its workload wait for the same pod.
-        let mut named: BTreeSet<Option<String>> = BTreeSet::new();
+        let mut named: BTreeSet<Hints> = BTreeSet::new();
         causes
             .findings
-            .retain(|finding| named.insert(finding.hint.clone()) || finding.id == "workload-down");
+            .retain(|finding| named.insert(finding.hints.clone()) || finding.id == "workload-down");
         Some(causes)
     }
 }
@@ -226,7 +227,7 @@ fn unchecked(owners: &BTreeSet<Placed<'_>>) -> Causes {
         "cannot read the new pods of {}, which may have none",
         plural(owners.len(), "workload")
     );
-    let hint: String = format!("'{}' shows them", command("kubectl get pods", ["-A"]));
+    let hint: Hints = run("to see them", command("kubectl get pods", ["-A"]));
     let finding = (!owners.is_empty()).then(|| Finding::warning("cannot-read", text).hint(hint));
     Causes {
         findings: finding.into_iter().collect(),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use upkeep::{
     Error, Result,
     args::DryRun,
-    report::Finding,
+    finding::Finding,
     ui::{Ui, human_duration, plural, rerun},
 };
 
@@ -40,7 +40,7 @@ pub fn check_refusals(ui: &Ui, options: &Options, preview: &Preview) -> Result<(
     if options.powered_off == PoweredOff::Ask && believed && !ui.is_stdin_tty() {
         error = preview.fences.iter().fold(error, unconfirmed);
     }
-    let hints = refusals.iter().filter_map(|f| f.hint.as_deref());
+    let hints = refusals.iter().map(|f| &f.hints);
     let mut error = hints.fold(error, Error::hint);
     if let Some(hint) = way_to_accept(options, preview) {
         error = error.hint(hint);
@@ -189,7 +189,7 @@ fn unconfirmed(error: Error, fence: &Fence) -> Error {
     let error = error
         .caused_by(format!("node/{} is unreachable: {}", fence.node, fence.evidence))
         .hint(format!(
-            "if its machine is on, {} says why",
+            "if its machine is on, '{}' says why",
             upkeep::ssh::repair_command(&fence.node)
         ))
         .next_run("if its machine is definitely powered off, re-run with --powered-off");

@@ -7,7 +7,8 @@ use upkeep::{
     Error, Exit, Result,
     args::DryRun,
     error::describe,
-    report::{Finding, ObjRef, Severity},
+    finding::{Finding, Severity},
+    report::ObjRef,
     ui::{Ui, escape, human_duration, plural},
 };
 

@@ -13,8 +13,10 @@ use kube::{
     api::{GroupVersionKind, ListParams},
 };
 use upkeep::{
+    finding::Finding,
+    hint::run,
     node::LEASE_NAMESPACE,
-    report::{Finding, ObjRef},
+    report::ObjRef,
     ui::{command, plural},
 };
 
@@ -131,11 +133,11 @@ fn findings(node: &str, left: &Left) -> Vec<Finding> {
                 "the kubelet of node/{node} still runs: it has re-created its Lease, which nothing deletes \
                  (lease kube-node-lease/{node})"
             );
-            let hint = format!(
-                "stop the kubelet on the machine, then run '{}'; if the \
-                 kubelet starts again, the node is back",
-                command("kubectl delete lease -n kube-node-lease", [node])
-            );
+            let hint = run(
+                "stop the kubelet on the machine, then delete its Lease",
+                command("kubectl delete lease -n kube-node-lease", [node]),
+            )
+            .and("if the kubelet starts again, the node is back");
             found.push(Finding::warning("lease-left", evidence).hint(hint));
         }
         Some(true) => found.push(collector(format!("lease kube-node-lease/{node}"))),

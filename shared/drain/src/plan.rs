@@ -15,9 +15,10 @@ use upkeep::{
     access::Right,
     args::DryRun,
     client::{Connection, Server},
+    finding::{Finding, Severity},
     lock::Identity,
     output::Format,
-    report::{Finding, ObjRef, Severity},
+    report::ObjRef,
     ui::Ui,
 };
 
@@ -32,8 +33,7 @@ use crate::{
     preflight::{self, preview::Preview},
     render::{self, document, lines::Lines, live::View},
     rules::{
-        filters::Rules,
-        filters::{ChoosePods, PlacedPod},
+        filters::{ChoosePods, PlacedPod, Rules},
         jobs::Losses,
         options::{OnBlocked, OnOutage, Options, Settings, Verb},
     },

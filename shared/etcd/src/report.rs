@@ -7,7 +7,7 @@ use upkeep::{
 };
 
 use crate::{
-    decide::{Diagnosis, Finding, Level, Verdict},
+    decide::{EtcdDiagnosis, Finding, Severity, Verdict},
     facts::MANIFESTS,
     plan::{Action, Issued, Plan, Step, Task},
 };
@@ -147,11 +147,11 @@ pub fn results(step: &Step) -> Vec<String> {
 }
 
 /// `etcd: OK 3/3 (need 2), can lose 1`.
-pub fn verdict(diagnosis: &Diagnosis) -> String {
+pub fn verdict(diagnosis: &EtcdDiagnosis) -> String {
     format!("etcd: {} {}", diagnosis.verdict, diagnosis.summary())
 }
 
-pub fn preview(ui: &Ui, diagnosis: &Diagnosis, plan: &Plan) {
+pub fn preview(ui: &Ui, diagnosis: &EtcdDiagnosis, plan: &Plan) {
     ui.paragraph(&verdict(diagnosis));
     ui.status("Steps:");
     ui.steps(plan.steps.iter().map(|step| {
@@ -184,7 +184,9 @@ pub struct Report {
     /// Those of the preview.
     pub warnings: Vec<String>,
     pub(crate) notes: Vec<String>,
-    verdict: Option<Verdict>,
+    /// That of etcd at the end. `None`: the run has not read it again.
+    #[serde(skip)]
+    pub verdict: Option<Verdict>,
     findings: Vec<Finding>,
     /// Why the operation did not finish.
     #[serde(skip)]
@@ -217,12 +219,12 @@ impl Report {
         }));
     }
 
-    pub(crate) fn set_status(&mut self, diagnosis: &Diagnosis) {
+    pub(crate) fn set_status(&mut self, diagnosis: &EtcdDiagnosis) {
         self.verdict = Some(diagnosis.verdict);
         self.findings = diagnosis
             .findings
             .iter()
-            .filter(|finding| finding.level > Level::Info)
+            .filter(|finding| finding.severity > Severity::Info)
             .cloned()
             .collect();
     }

@@ -1,6 +1,7 @@
 //! Reads the cluster and its nodes at the same time.
 
 mod chosen;
+mod network;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -22,7 +23,7 @@ use self::chosen::{choice, nodes};
 use crate::{
     catalogue::Catalogue,
     decide::{address::other_machine, claim::blocks},
-    facts::{Cluster, Local, Machine},
+    facts::{Cluster, Facts, Local, Machine},
     gather::{self, identity::Logins, node::Seen},
     options::{Options, Purpose},
 };
@@ -45,10 +46,8 @@ pub struct Access {
     pub hosts: Option<Hosts>,
     /// For `--via=pod` and probes.
     pub pods: Option<NodePods>,
-    /// What the API server knows.
-    pub cluster: Cluster,
-    /// The state of each node. Empty with `--no-ssh`.
-    pub machines: Vec<Machine>,
+    /// The last reading.
+    pub facts: Facts,
     /// The output of each node, for a removal.
     pub seen: BTreeMap<String, Seen>,
 }
@@ -85,8 +84,7 @@ impl Access {
             connection,
             hosts,
             pods,
-            cluster: Cluster::default(),
-            machines: Vec::new(),
+            facts: Facts::default(),
             seen: BTreeMap::new(),
         })
     }
@@ -117,7 +115,14 @@ impl Access {
         }
         let blocks = blocks(&machines, &cluster, catalogue);
         cluster.ranges.extend(blocks);
-        (self.cluster, self.machines, self.seen) = (cluster, machines, seen);
+        (self.facts, self.seen) = (
+            Facts {
+                cluster,
+                machines,
+                ..Facts::default()
+            },
+            seen,
+        );
         Ok(())
     }
 
@@ -129,12 +134,7 @@ impl Access {
 
     /// The nodes that were read as root, by name.
     pub fn locals(&self) -> impl Iterator<Item = (&str, &Local)> {
-        self.machines.iter().filter_map(|machine| {
-            Some((
-                machine.node.as_str(),
-                machine.local.as_ref().ok().filter(|local| local.is_root)?,
-            ))
-        })
+        self.facts.locals()
     }
 
     pub fn local(&self, node: &str) -> Option<&Local> {
@@ -143,7 +143,7 @@ impl Access {
 
     /// The connection to the machine that was read.
     pub fn host(&self, node: &str) -> Option<Host> {
-        let machine = self.machines.iter().find(|machine| machine.node == node)?;
+        let machine = self.facts.machines.iter().find(|machine| machine.node == node)?;
         Some(
             self.hosts
                 .as_ref()?
@@ -164,7 +164,7 @@ impl Access {
         let (Some(hosts), Some(connection)) = (&self.hosts, &self.connection) else {
             return;
         };
-        let (machines, cluster) = (&mut self.machines, &mut self.cluster);
+        let (machines, cluster) = (&mut self.facts.machines, &mut self.facts.cluster);
         let logins = Logins::new(connection, &options.kube, ui, options.timeout);
         let pending = Pending::default();
         let work = gather::plugins::read(machines, cluster, hosts, logins, catalogue, options.timeout);

@@ -37,7 +37,7 @@ mod tests {
         for check in &all {
             let mut levels = check.levels.split(", ");
             assert!(
-                levels.all(|level| ["INFO", "WARN", "CRIT"].contains(&level)),
+                levels.all(|severity| ["INFO", "WARN", "CRIT"].contains(&severity)),
                 "{}",
                 check.id
             );
@@ -74,13 +74,10 @@ mod tests {
     /// Each check that can report a finding is described, and no other.
     #[test]
     fn every_check_is_described() {
-        let folders = ["src/checks", "src/compare"].map(|folder| format!("{}/{folder}", env!("CARGO_MANIFEST_DIR")));
-        let files = folders
-            .iter()
-            .flat_map(|folder| fs::read_dir(folder).unwrap())
-            .map(|file| file.unwrap().path());
-        let follow = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/follow.rs");
-        let files = files.filter(|file| file.is_file()).chain([follow]);
+        let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/checks")).unwrap();
+        let files = files
+            .map(|file| file.unwrap().path())
+            .filter(|file| file.is_file() && !file.ends_with("comparisons.rs") && !file.ends_with("tests.rs"));
         let mut used = BTreeSet::from(PROBED.map(str::to_owned));
         for file in files {
             let text = fs::read_to_string(file).unwrap();

@@ -1,209 +1,126 @@
-//! What `doctor` has found.
+//! From facts to findings and repairs. Pure.
 
-use std::collections::{BTreeMap, BTreeSet};
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod replay;
 
-use upkeep::finding::{Finding, Level};
-use upkeep_node::health::methods;
+use std::collections::BTreeSet;
+
+use upkeep::{finding::Severity, hint::Hints};
 
 use crate::{
-    decide::unread::Unread,
-    facts::Survey,
-    remedy::{Remedy, Repair},
-    topic::{Found, Key, Subject, Topic, on_nodes},
+    catalogue::Catalogue,
+    checks::{self, Scene, firewall, leads},
+    decide::unread::{Unread, unread},
+    facts::Facts,
+    options::Scope,
+    problem::{Problem, findings},
+    remedy::Repair,
+    topic::{Found, Key, Subject},
 };
 
-/// For how many nodes a finding shows different steps.
-const MOST_STEPS: usize = 5;
-
-pub struct Diagnosis {
+/// What `doctor` has found.
+pub struct NetworkDiagnosis {
     pub findings: Vec<Found>,
     pub repairs: Vec<Repair>,
     pub unread: Vec<Unread>,
-    pub survey: Survey,
 }
 
-/// A problem of one node. Nodes with the same text share a finding.
-#[derive(Debug, Clone)]
-pub struct Problem {
-    pub id: &'static str,
-    pub topic: Topic,
-    pub level: Level,
-    /// Empty for the whole cluster.
-    pub node: String,
-    pub text: String,
-    pub details: Vec<String>,
-    pub hint: String,
-    pub remedy: Option<Remedy>,
-}
-
-impl Problem {
-    pub fn new(id: &'static str, topic: Topic, node: &str, text: impl Into<String>) -> Self {
-        Self {
-            id,
-            topic,
-            level: Level::Crit,
-            node: node.to_owned(),
-            text: text.into(),
-            details: Vec::new(),
-            hint: String::new(),
-            remedy: None,
-        }
-    }
-
-    pub fn hint(self, hint: impl Into<String>) -> Self {
-        Self {
-            hint: hint.into(),
-            ..self
-        }
-    }
-
-    pub fn level(self, level: Level) -> Self {
-        Self { level, ..self }
-    }
-
-    pub fn showing(mut self, details: impl IntoIterator<Item = String>) -> Self {
-        self.details.extend(details);
-        self
-    }
-
-    pub fn repaired_by(self, remedy: Option<Remedy>) -> Self {
-        Self { remedy, ..self }
-    }
-
-    pub fn key(&self) -> Key {
-        Key {
-            check: self.id,
-            topic: self.topic,
-            node: self.node.clone(),
-            subject: self.remedy.as_ref().map_or(Subject::Other, Remedy::subject),
-        }
-    }
-
-    /// Whether a healthy node shows it for a moment after a change in the cluster.
-    pub fn can_be_lag(&self) -> bool {
-        matches!(
-            self.topic,
-            Topic::PluginInput | Topic::Routes | Topic::ServiceRules | Topic::StrayPods | Topic::ProxyDown
-        )
-    }
-}
-
-impl Diagnosis {
-    /// The important facts that are unread.
-    pub fn gaps(&self) -> impl Iterator<Item = &Unread> {
-        self.unread.iter().filter(|gap| gap.level >= Level::Warn)
-    }
-
-    /// A problem replaces the finding that the library has made of the same fact, because it has the better step.
-    pub fn add(&mut self, mut problems: Vec<Problem>) {
+impl NetworkDiagnosis {
+    /// `lost` are the problems of a probe.
+    pub fn of(facts: &Facts, catalogue: &Catalogue, scope: &Scope, lost: &[Problem]) -> Self {
+        let scene = &Scene::new(facts, catalogue, scope);
+        let mut problems: Vec<Problem> = checks::run(scene);
+        problems.retain(|one| !one.can_be_lag() || has_lasted(one, facts));
         // One step mostly restores many routes or rules.
-        let mut steps: BTreeSet<(&str, String, String)> = BTreeSet::new();
-        problems.retain(|one| steps.insert((one.id, one.node.clone(), one.hint.clone())));
-        let mut shared: BTreeMap<(&str, &str), Vec<&Problem>> = BTreeMap::new();
-        for problem in &problems {
-            shared.entry((problem.id, &problem.text)).or_default().push(problem);
+        let mut steps: BTreeSet<(&str, String, Hints)> = BTreeSet::new();
+        problems.retain(|one| !one.can_be_lag() || steps.insert((one.id, one.node.clone(), one.hint.clone())));
+        problems.extend_from_slice(lost);
+        if scope.has_check("C42") {
+            problems.extend(firewall::closed(scene, &findings(&problems)));
         }
-        for ((id, text), same) in &shared {
-            let is_same =
-                |known: &Found| known.id == *id && known.evidence == on_nodes(id, known.nodes.clone(), text).evidence;
-            self.findings.retain(|known| !is_same(known));
-            self.findings.push(merged(same));
+        let mut diagnosis = Self {
+            findings: findings(&problems),
+            repairs: Vec::new(),
+            unread: [
+                unread(&facts.machines, &facts.cluster),
+                facts.unread.clone(),
+                checks::skipped(scene, |id| scope.has_check(id)),
+            ]
+            .concat(),
+        };
+        diagnosis.repairs = repairs(&problems, &diagnosis.findings);
+        if let Some(place) = diagnosis.first_unexplained() {
+            leads::add(scene, &mut diagnosis.findings[place]);
         }
-        // The repair of an effect would be in vain.
-        for same in shared.values() {
-            if merged(same).causes(&self.findings).is_empty() {
-                same.iter().for_each(|problem| self.offer(problem, &problems));
-            }
-        }
+        diagnosis
     }
 
-    fn offer(&mut self, problem: &Problem, all: &[Problem]) {
-        let Some(remedy) = &problem.remedy else { return };
-        let mut keys: BTreeSet<Key> = [problem.key()].into();
+    /// The important facts that could not be read.
+    pub fn gaps(&self) -> impl Iterator<Item = &Unread> {
+        self.unread.iter().filter(|gap| gap.severity >= Severity::Warning)
+    }
+
+    /// The place of the earliest symptom among the findings that has no known cause.
+    pub(crate) fn first_unexplained(&self) -> Option<usize> {
+        let all: &[Found] = &self.findings;
+        let unexplained = (0..all.len()).filter(|place| all[*place].is_unexplained(all));
+        unexplained.min_by_key(|place| all[*place].topic)
+    }
+}
+
+/// In a busy cluster, another Service or pod can lag each time, so the key of a problem is not enough.
+fn has_lasted(problem: &Problem, facts: &Facts) -> bool {
+    let same = (problem.node.clone(), problem.text.clone());
+    facts.earlier.as_ref().is_none_or(|earlier| earlier.contains(&same))
+}
+
+/// Problems with the same remedy share a repair. The repair of an effect would be in vain.
+fn repairs(problems: &[Problem], findings: &[Found]) -> Vec<Repair> {
+    let causes = findings.iter().filter(|found| found.causes(findings).is_empty());
+    let of_causes: BTreeSet<&Key> = causes.flat_map(|found| &found.keys).collect();
+    let mut repairs: Vec<Repair> = Vec::new();
+    for problem in problems.iter().filter(|one| of_causes.contains(&one.key())) {
+        let Some(remedy) = &problem.remedy else { continue };
+        let mut repair = Repair {
+            id: problem.id,
+            nodes: problem.also_changes.iter().chain([&problem.node]).cloned().collect(),
+            remedy: remedy.clone(),
+            problems: [problem.key()].into(),
+        };
         // The problem also lasts if it only loses its remedy.
         let without_remedy = Key {
             subject: Subject::Other,
             ..problem.key()
         };
-        if all.iter().all(|other| other.key() != without_remedy) {
-            keys.insert(without_remedy);
+        if problems.iter().all(|other| other.key() != without_remedy) {
+            repair.problems.insert(without_remedy);
         }
-        match self
-            .repairs
+        match repairs
             .iter_mut()
-            .find(|repair| repair.id == problem.id && repair.remedy == *remedy)
+            .find(|known| known.id == repair.id && known.remedy == *remedy)
         {
-            Some(repair) => {
-                repair.nodes.insert(problem.node.clone());
-                if !repair.problems.is_empty() {
-                    repair.problems.extend(keys);
-                }
+            Some(known) => {
+                known.nodes.append(&mut repair.nodes);
+                known.problems.append(&mut repair.problems);
             }
-            None => self.repairs.push(Repair {
-                id: problem.id,
-                nodes: [problem.node.clone()].into(),
-                remedy: remedy.clone(),
-                problems: keys,
-            }),
+            None => repairs.push(repair),
         }
     }
-}
-
-/// One step for all nodes if it is the same on each, else the steps of the first few.
-fn shared_hint(same: &[&Problem], nodes: &[String]) -> String {
-    let first: &Problem = same[0];
-    let for_all = |one: &Problem| methods::on_nodes(&one.hint, &one.node, nodes);
-    if first.topic.is_symptom() || nodes.len() < 2 {
-        return first.hint.clone();
-    }
-    if same.iter().all(|one| for_all(one) == for_all(first)) {
-        return for_all(first);
-    }
-    let mut steps: Vec<&str> = same.iter().map(|one| one.hint.as_str()).collect();
-    steps.dedup();
-    if steps.len() > MOST_STEPS {
-        steps.truncate(MOST_STEPS);
-        steps.push("the next run has the steps for the other nodes");
-    }
-    steps.join("; ")
-}
-
-/// It has the details of the first one.
-fn merged(same: &[&Problem]) -> Found {
-    let first: &Problem = same[0];
-    let nodes: BTreeSet<String> = same
-        .iter()
-        .map(|one| one.node.clone())
-        .filter(|node| !node.is_empty())
-        .collect();
-    let nodes: Vec<String> = Vec::from_iter(nodes);
-    let hint: String = shared_hint(same, &nodes);
-    let finding = Finding {
-        level: first.level,
-        ..on_nodes(first.id, nodes, &first.text).hint(hint)
-    };
-    Found {
-        finding,
-        topic: first.topic,
-        details: first.details.clone(),
-        keys: same.iter().map(|one| one.key()).collect(),
-    }
+    repairs
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::remedy::PodName;
+    use crate::{
+        facts::{Agent, PodName},
+        remedy::Remedy,
+        topic::Topic,
+    };
 
-    fn diagnose(problems: Vec<Problem>) -> Diagnosis {
-        let mut diagnosis = Diagnosis {
-            findings: Vec::new(),
-            repairs: Vec::new(),
-            unread: Vec::new(),
-            survey: Survey::default(),
-        };
-        diagnosis.add(problems);
-        diagnosis
+    fn repairs_of(problems: &[Problem]) -> Vec<Repair> {
+        repairs(problems, &findings(problems))
     }
 
     #[test]
@@ -217,26 +134,24 @@ mod tests {
             Problem::new("C39", Topic::StrayPods, "n1", names.join(", "))
                 .repaired_by(Some(Remedy::Evict(pods.collect())))
         };
-        let repair: Repair = diagnose(vec![stray(&["a", "b"])]).repairs.remove(0);
-        let lasts = |problem: Problem| repair.is_for(&diagnose(vec![problem]).findings[0]);
+        let repair: Repair = repairs_of(&[stray(&["a", "b"])]).remove(0);
+        let lasts = |problem: Problem| repair.is_for(&findings(&[problem])[0]);
         assert!(lasts(stray(&["b"])) && lasts(stray(&["b"]).repaired_by(None)));
         assert!(!lasts(Problem::new("C39", Topic::StrayPods, "n2", "a, b")));
     }
 
     #[test]
-    fn a_hint_has_the_step_of_each_node() {
-        let hint = |lines: [&str; 2]| {
-            let each = ["n1", "n2"].into_iter().zip(lines).map(|(node, line)| {
-                Problem::new("C42", Topic::Firewall, node, "closed").hint(methods::on_node(node, line))
-            });
-            diagnose(each.collect())
-                .findings
-                .remove(0)
-                .finding
-                .hint
-                .unwrap_or_default()
+    fn neither_an_effect_nor_the_daemon_set_of_a_tenant_is_repaired() {
+        let restart = |is_on_host_network: bool| {
+            let agent = Agent {
+                namespace: "kube-system".to_owned(),
+                is_on_host_network,
+                ..Agent::default()
+            };
+            Problem::new("C38", Topic::Routes, "n1", "no route").repaired_by(Some(Remedy::Restart(agent)))
         };
-        assert_eq!(hint(["a", "a"]), "on each of the nodes n1, n2, as root: 'a'");
-        assert_eq!(hint(["a", "b"]), "on node n1, as root: 'a'; on node n2, as root: 'b'");
+        let cause = Problem::new("C04", Topic::Address, "n2", "a wrong address");
+        assert_eq!(repairs_of(&[restart(true)]).len(), 1);
+        assert!(repairs_of(&[restart(true), cause]).is_empty() && repairs_of(&[restart(false)]).is_empty());
     }
 }

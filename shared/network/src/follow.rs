@@ -8,11 +8,10 @@ use upkeep_node::health::methods::{Speaker, follow, read};
 
 use crate::{
     access::Access,
-    compare::failing::{LAST_ERRORS, shortened, topic},
+    checks::failing::{LAST_ERRORS, topic},
     decide::unread::Unread,
-    diagnosis::{Diagnosis, Problem},
-    facts::{Component, Survey},
-    topic::Topic,
+    facts::{Component, Facts, FollowedError},
+    topic::{Found, Topic},
 };
 
 /// For how many nodes. More of them mostly share a cause.
@@ -28,8 +27,8 @@ struct Lead<'a> {
 }
 
 /// A pod without a sandbox has no error of its own, so those of sandboxes come first.
-fn leads<'a>(access: &'a Access, survey: &'a Survey, node: &str) -> Vec<Lead<'a>> {
-    let errors = access.cluster.pod_errors.iter();
+fn leads<'a>(facts: &'a Facts, node: &str) -> Vec<Lead<'a>> {
+    let errors = facts.cluster.pod_errors.iter();
     let latest = errors
         .filter(|error| error.node == node && !error.is_stopping)
         .max_by_key(|error| &error.last_seen);
@@ -38,14 +37,14 @@ fn leads<'a>(access: &'a Access, survey: &'a Survey, node: &str) -> Vec<Lead<'a>
         speaker: Speaker::Node,
         topic: Topic::Host,
     }));
-    for pod in survey.pods.iter().filter(|pod| pod.node == node && !pod.is_ready) {
+    for pod in facts.pods.iter().filter(|pod| pod.node == node && !pod.is_ready) {
         let Some(component) = pod.component else { continue };
         let speaker: Speaker = if component == Component::Dns {
             Speaker::Pod
         } else {
             Speaker::HostNetwork
         };
-        let errors = survey
+        let errors = facts
             .errors(pod)
             .iter()
             .rev()
@@ -60,12 +59,12 @@ fn leads<'a>(access: &'a Access, survey: &'a Survey, node: &str) -> Vec<Lead<'a>
     all
 }
 
-pub async fn add_causes(access: &Access, diagnosis: &mut Diagnosis) {
-    let Diagnosis { findings, survey, .. } = &*diagnosis;
+/// Adds what it finds to the facts.
+pub async fn errors(access: &mut Access, findings: &[Found]) {
     let open = findings
         .iter()
         .filter(|found| WITH_ERRORS.contains(&found.topic) && found.is_unexplained(findings));
-    let failing: BTreeSet<&str> = open.flat_map(|found| &found.nodes).map(String::as_str).collect();
+    let failing: BTreeSet<&str> = open.flat_map(|found| found.nodes()).collect();
     let working = access
         .locals()
         .map(|(name, _)| name)
@@ -76,28 +75,27 @@ pub async fn add_causes(access: &Access, diagnosis: &mut Diagnosis) {
         .filter(|(name, _)| failing.contains(name))
         .filter_map(|(name, _)| access.host(name));
     let each = hosts.take(MOST).map(async |host| {
-        let leads: Vec<Lead<'_>> = leads(access, survey, host.node());
-        let found = read(&host, &peers, |own, others| {
+        let leads: Vec<Lead<'_>> = leads(&access.facts, host.node());
+        let found = read(&host, &peers, |node, others| {
             leads
                 .iter()
-                .find_map(|lead| Some((lead, follow(own, others, lead.error, lead.speaker)?)))
+                .find_map(|lead| Some((lead, follow(node, others, lead.error, lead.speaker)?)))
         });
-        Ok(found.await?.map(|(lead, cause)| {
-            Problem::new("C47", lead.topic, host.node(), cause.text)
-                .showing(cause.evidence)
-                .showing([format!("the error: {}", shortened(lead.error))])
-                .hint(cause.hint)
+        Ok(found.await?.map(|(lead, cause)| FollowedError {
+            node: host.node().to_owned(),
+            topic: lead.topic,
+            error: lead.error.to_owned(),
+            cause,
         }))
     });
-    let results: Vec<Result<Option<Problem>>> = join_all(each).await;
-    let mut problems: Vec<Problem> = Vec::new();
+    let results: Vec<Result<Option<FollowedError>>> = join_all(each).await;
     for result in results {
         match result {
-            Ok(problem) => problems.extend(problem),
-            Err(error) => diagnosis
+            Ok(followed) => access.facts.followed.extend(followed),
+            Err(error) => access
+                .facts
                 .unread
                 .push(Unread::note(format!("what the errors name: {error}"))),
         }
     }
-    diagnosis.add(problems);
 }

@@ -7,18 +7,16 @@
 pub mod access;
 pub mod change;
 pub mod checks;
-mod compare;
 pub mod descriptions;
-mod diagnosis;
+pub mod diagnosis;
 pub mod doctor;
 pub mod facts;
 pub mod fix;
 mod follow;
-mod full_pool;
 pub mod options;
 pub mod probe;
-mod remedy;
+pub mod problem;
+pub mod remedy;
 pub mod topic;
-mod traffic;
 
 use upkeep_cni::{act, catalogue, decide, gather};

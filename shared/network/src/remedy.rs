@@ -1,13 +1,13 @@
-//! What `doctor --fix` can do: the changes of the library, and those that need a survey.
+//! What `doctor --fix` can do.
 
 use std::collections::BTreeSet;
 
 use ipnet::IpNet;
-use upkeep::{finding::Level, ui::quoted};
+use upkeep::{finding::Severity, ui::quoted};
 
 use crate::{
-    checks::{self, Fix},
-    facts::Agent,
+    decide::plan::Batch,
+    facts::{Agent, Backend, PodName},
     topic::{Found, Key, Subject},
 };
 
@@ -17,13 +17,23 @@ pub struct Repair {
     pub id: &'static str,
     pub nodes: BTreeSet<String>,
     pub remedy: Remedy,
-    /// Those that have to disappear. Empty for all of its check.
+    /// Those that have to disappear.
     pub problems: BTreeSet<Key>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Remedy {
-    Fix(Fix),
+    /// Commands for each of its nodes.
+    OnNode {
+        /// For the preview.
+        text: String,
+        batches: Vec<Batch>,
+        undo: Vec<Batch>,
+    },
+    /// Of an agent, for all its nodes.
+    Set(Agent, Setting),
+    /// Of the pods of an agent on these nodes.
+    Restart(Agent),
     Kernel(Vec<KernelStep>),
     /// In the ConfigMap of Flannel. Its pods restart then.
     FlannelNetwork {
@@ -36,11 +46,13 @@ pub enum Remedy {
     RestartUnit(&'static str),
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PodName {
-    pub namespace: String,
-    pub name: String,
-    pub uid: String,
+/// A setting of Calico. Flannel has only the first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Setting {
+    /// It takes the InternalIP of each node.
+    InternalAddress,
+    /// It uses this implementation of iptables, and has no rules in the other one.
+    Backend(Backend),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,35 +77,25 @@ pub enum KernelStep {
     },
 }
 
-impl From<checks::Repair> for Repair {
-    fn from(checks::Repair { id, nodes, fix }: checks::Repair) -> Self {
-        Self {
-            id,
-            nodes,
-            remedy: Remedy::Fix(fix),
-            problems: BTreeSet::new(),
-        }
-    }
-}
-
 impl Repair {
     /// Whether this finding shows that the repair has not helped yet.
     pub fn is_for(&self, found: &Found) -> bool {
-        let is_on_node: bool = found.nodes.iter().any(|node| self.nodes.contains(node));
-        let is_same: bool = self.problems.is_empty() || !self.problems.is_disjoint(&found.keys);
-        found.id == self.id && found.level >= Level::Warn && is_on_node && is_same
+        let is_own: bool = found.severity >= Severity::Warning && !self.problems.is_disjoint(&found.keys);
+        // Commands on a node are in vain while their check fails there for a reason that has no repair.
+        let has_no_repair =
+            |key: &Key| key.check == self.id && key.subject == Subject::Other && self.nodes.contains(&key.node);
+        let is_in_vain: bool = matches!(self.remedy, Remedy::OnNode { .. })
+            && found.severity >= Severity::Critical
+            && found.keys.iter().any(has_no_repair);
+        is_own || is_in_vain
     }
 }
 
 impl Remedy {
     pub fn subject(&self) -> Subject {
         match self {
-            Self::Fix(Fix::Restart(_) | Fix::Set(..)) | Self::FlannelNetwork { .. } | Self::RestartUnit(_) => {
-                Subject::Agent
-            }
-            Self::Fix(Fix::OnNode { batches, .. }) => {
-                Subject::OnNode(batches.iter().map(|batch| format!("{batch:?}")).collect())
-            }
+            Self::Restart(_) | Self::Set(..) | Self::FlannelNetwork { .. } | Self::RestartUnit(_) => Subject::Agent,
+            Self::OnNode { batches, .. } => Subject::OnNode(batches.iter().map(|batch| format!("{batch:?}")).collect()),
             Self::Kernel(steps) => {
                 let names = steps.iter().find_map(|step| match step {
                     KernelStep::Set { name, .. } => Some(name.clone()),
@@ -105,12 +107,23 @@ impl Remedy {
         }
     }
 
-    /// Lower ones come first. New pods need all other repairs.
+    /// Tenants can name a DaemonSet as they like, but cannot give it the network of a node.
+    pub fn is_trusted(&self) -> bool {
+        let (Self::Set(agent, _) | Self::Restart(agent)) = self else {
+            return true;
+        };
+        let has_pods: bool = !agent.ready_on.is_empty() || !agent.unready.is_empty();
+        agent.is_on_host_network && (has_pods || agent.namespace == "kube-system")
+    }
+
+    /// Lower ones come first. An agent can need the repairs of its node, a new setting restarts it anyway, and new pods
+    /// need all other repairs.
     pub fn rank(&self) -> u8 {
         match self {
-            Self::Kernel(_) => 0,
-            Self::FlannelNetwork { .. } | Self::RestartUnit(_) => 1,
-            Self::Fix(fix) => fix.rank(),
+            Self::Kernel(_) | Self::OnNode { .. } => 0,
+            Self::FlannelNetwork { .. } | Self::RestartUnit(_) | Self::Set(_, Setting::InternalAddress) => 1,
+            Self::Set(..) => 2,
+            Self::Restart(_) => 3,
             Self::Evict(_) => u8::MAX,
         }
     }
@@ -119,10 +132,8 @@ impl Remedy {
     pub fn is_covered_by(&self, confirmed: &Self) -> bool {
         let is_same = |one: &Agent, other: &Agent| (&one.namespace, &one.name) == (&other.namespace, &other.name);
         match (self, confirmed) {
-            (Self::Fix(Fix::Set(one, value)), Self::Fix(Fix::Set(other, wanted))) => {
-                is_same(one, other) && value == wanted
-            }
-            (Self::Fix(Fix::Restart(one)), Self::Fix(Fix::Restart(other))) => is_same(one, other),
+            (Self::Set(one, value), Self::Set(other, wanted)) => is_same(one, other) && value == wanted,
+            (Self::Restart(one), Self::Restart(other)) => is_same(one, other),
             (
                 Self::FlannelNetwork { agent, new, .. },
                 Self::FlannelNetwork {
@@ -136,12 +147,6 @@ impl Remedy {
             (Self::Kernel(steps), Self::Kernel(shown)) => steps.iter().all(|step| shown.contains(step)),
             _ => self == confirmed,
         }
-    }
-}
-
-impl std::fmt::Display for PodName {
-    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(out, "{}/{}", self.namespace, self.name)
     }
 }
 
@@ -179,7 +184,6 @@ pub fn dotted(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{checks::Setting, facts::Backend};
 
     #[test]
     fn consent_is_for_one_setting_of_one_agent() {
@@ -189,18 +193,17 @@ mod tests {
             ..Agent::default()
         };
         let nft = Setting::Backend(Backend::Nft);
-        let confirmed = Remedy::Fix(Fix::Set(agent("calico", 3), nft));
+        let confirmed = Remedy::Set(agent("calico", 3), nft);
         for (now, is_covered) in [
-            (Fix::Set(agent("calico", 0), nft), true),
-            (Fix::Set(agent("canal", 3), nft), false),
-            (Fix::Set(agent("calico", 3), Setting::Backend(Backend::Legacy)), false),
-            (Fix::Restart(agent("calico", 3)), false),
+            (Remedy::Set(agent("calico", 0), nft), true),
+            (Remedy::Set(agent("canal", 3), nft), false),
+            (
+                Remedy::Set(agent("calico", 3), Setting::Backend(Backend::Legacy)),
+                false,
+            ),
+            (Remedy::Restart(agent("calico", 3)), false),
         ] {
-            assert_eq!(
-                Remedy::Fix(now.clone()).is_covered_by(&confirmed),
-                is_covered,
-                "{now:?}"
-            );
+            assert_eq!(now.is_covered_by(&confirmed), is_covered, "{now:?}");
         }
     }
 }

@@ -4,15 +4,12 @@ mod effects;
 
 use std::{cmp::Reverse, collections::BTreeSet, ops::Deref};
 
-use upkeep::{
-    finding::{Finding, Level},
-    ui::list,
-};
+use upkeep::finding::{Finding, Severity};
 
 use self::effects::Effect;
 
 /// A cause comes before each of its effects.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
 pub enum Topic {
     NodeDown,
     /// What the kubelet, the runtime or a plugin lacks on its node.
@@ -63,25 +60,6 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// For the checks of the library.
-    fn of(finding: &Finding) -> Self {
-        match (finding.id, finding.level) {
-            (_, Level::Info) => Self::Other,
-            ("C03", _) => Self::Backends,
-            ("C04", _) => Self::Address,
-            ("C06", Level::Crit) => Self::Overlap,
-            ("C08" | "C10" | "C13", Level::Crit) => Self::AgentFiles,
-            ("C01" | "C02" | "C05" | "C07" | "C09" | "C11" | "C12" | "C24" | "C26", Level::Crit) => Self::Plugin,
-            ("C14", _) => Self::Mtu,
-            ("C15", _) => Self::ServiceRules,
-            ("C16", _) => Self::Forwarding,
-            ("C17" | "C22" | "C25", _) => Self::Conflict,
-            ("C21", _) => Self::Firewall,
-            ("C29", _) => Self::Agent,
-            _ => Self::Other,
-        }
-    }
-
     /// Whether it says what fails, but not why.
     pub fn is_symptom(self) -> bool {
         matches!(self, Self::ProxyDown | Self::Bgp | Self::Agent) || (Self::NodeNetwork..Self::Other).contains(&self)
@@ -113,9 +91,7 @@ pub enum Subject {
 pub struct Found {
     pub finding: Finding,
     pub topic: Topic,
-    /// Errors and guesses. The screen gives each a line.
-    pub details: Vec<String>,
-    /// Those of its problems. A finding of the library or the probe has none.
+    /// Those of its problems.
     pub keys: BTreeSet<Key>,
 }
 
@@ -127,40 +103,21 @@ impl Deref for Found {
     }
 }
 
-impl From<Finding> for Found {
-    fn from(finding: Finding) -> Self {
-        Self::new(Topic::of(&finding), finding)
-    }
-}
-
 impl Found {
-    pub fn new(topic: Topic, finding: Finding) -> Self {
-        Self {
-            finding,
-            topic,
-            details: Vec::new(),
-            keys: BTreeSet::new(),
-        }
-    }
-
     /// Empty unless they explain it on each of its nodes.
     pub fn causes<'a>(&self, all: &'a [Self]) -> Vec<&'a Self> {
         let Some(Effect { local, remote, .. }) = self.topic.effect() else {
             return Vec::new();
         };
-        let reaches = |cause: &Self, node: &String| {
-            remote.contains(&cause.topic) || cause.nodes.is_empty() || cause.nodes.contains(node)
-        };
+        let reaches =
+            |cause: &Self, node: &str| remote.contains(&cause.topic) || cause.subjects.is_empty() || cause.is_on(node);
         let fitting = all
             .iter()
             .filter(|cause| local.contains(&cause.topic) || remote.contains(&cause.topic));
         let causes: Vec<&Self> = fitting
-            .filter(|cause| self.nodes.is_empty() || self.nodes.iter().any(|node| reaches(cause, node)))
+            .filter(|cause| self.subjects.is_empty() || self.nodes().any(|node| reaches(cause, node)))
             .collect();
-        let is_explained: bool = self
-            .nodes
-            .iter()
-            .all(|node| causes.iter().any(|cause| reaches(cause, node)));
+        let is_explained: bool = self.nodes().all(|node| causes.iter().any(|cause| reaches(cause, node)));
         if is_explained { causes } else { Vec::new() }
     }
 
@@ -171,18 +128,6 @@ impl Found {
     /// For the line of effects.
     pub fn phrase(&self) -> &'static str {
         self.topic.effect().map_or("", |effect| effect.phrase)
-    }
-
-    /// With its details, for a document.
-    pub fn whole(&self) -> Finding {
-        let evidence: String = self
-            .details
-            .iter()
-            .fold(self.evidence.clone(), |text, line| format!("{text}; {line}"));
-        Finding {
-            evidence,
-            ..self.finding.clone()
-        }
     }
 }
 
@@ -201,39 +146,19 @@ pub fn rank(all: &[Found]) -> Ranked {
         .map(|cause| cause.topic)
         .collect();
     causes.sort_by_key(|found| {
-        let level: Level = if explaining.contains(&found.topic) {
-            Level::Crit
+        let severity: Severity = if explaining.contains(&found.topic) {
+            Severity::Critical
         } else {
-            found.level
+            found.severity
         };
-        (Reverse(level), found.topic.is_symptom(), found.topic)
+        (Reverse(severity), found.topic.is_symptom(), found.topic)
     });
     effects.sort_by_key(|found| found.topic);
     for effect in &mut effects {
-        let cause: &str = effect
-            .causes(all)
-            .into_iter()
-            .min_by_key(|cause| cause.topic)
-            .map_or("", |cause| cause.id);
-        effect.finding.hint = Some(format!(
-            "for the cause, see {cause}; {}",
-            effect.hint.as_deref().unwrap_or_default()
-        ));
+        let first: Option<&Found> = effect.causes(all).into_iter().min_by_key(|cause| cause.topic);
+        effect.finding.cause = first.map(|cause| cause.id);
     }
     Ranked { causes, effects }
-}
-
-/// A finding of the level CRIT, which begins with its nodes.
-pub fn on_nodes(id: &'static str, nodes: Vec<String>, text: &str) -> Finding {
-    let evidence: String = match nodes.as_slice() {
-        [] => text.to_owned(),
-        [node] => format!("node {node}: {text}"),
-        _ => format!("nodes {}: {text}", list(&nodes, 5)),
-    };
-    Finding {
-        nodes,
-        ..Finding::new(id, Level::Crit, evidence)
-    }
 }
 
 #[cfg(test)]
@@ -241,10 +166,11 @@ mod tests {
     use super::*;
 
     fn on(topic: Topic, nodes: &str) -> Found {
-        Found::new(
+        Found {
+            finding: Finding::critical("C00", "").about_nodes(nodes.split(' ')),
             topic,
-            on_nodes("C00", nodes.split(' ').map(str::to_owned).collect(), ""),
-        )
+            keys: BTreeSet::new(),
+        }
     }
 
     #[test]
@@ -257,6 +183,7 @@ mod tests {
             (Topic::BridgeFilter, "a b", Topic::LostPackets, false),
         ] {
             let ranked: Ranked = rank(&[on(effect, "a b"), on(cause, nodes)]);
+            assert!(ranked.effects.iter().all(|effect| effect.cause == Some("C00")));
             assert_eq!(
                 (ranked.causes[0].topic, ranked.effects.len()),
                 (cause, usize::from(is_explained))

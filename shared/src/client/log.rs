@@ -38,7 +38,7 @@ fn shown(verbosity: u8) -> Option<Targets> {
         0..=5 => None,
         6..=7 => Some(ours),
         8..=9 => Some(connection(LevelFilter::DEBUG)),
-        _ => Some(connection(LevelFilter::TRACE).with_target("upkeep::health", LevelFilter::TRACE)),
+        _ => Some(connection(LevelFilter::TRACE).with_target("upkeep_node::health", LevelFilter::TRACE)),
     }
 }
 

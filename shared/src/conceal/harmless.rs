@@ -26,7 +26,7 @@ const CONTAINERS: &str = "arg args command environment exec options opts post pr
 static FORM: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let address: &str = r"(\d{1,3}\.){3}\d{1,3}(/\d+|:\d+)?";
     let forms: [&str; 8] = [
-        "true|false|yes|no|on|off|null|none|infinity|---|[|>]-?",
+        "true|false|yes|no|on|off|null|none|infinity|Always|Never|CrossSubnet|[.]|---|[|>]-?",
         r"-?\d{1,3}",
         r"(\d{1,5}(\.\d+)?(ms|s|m|h|%|[KMGT]i?))+",
         r"(unix://)?-?/[a-z]+(/[\w.@:*-]*)*",

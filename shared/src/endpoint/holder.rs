@@ -1,6 +1,10 @@
 //! The address of the endpoint can be a second one of a node: a virtual IP, or one that a person has added.
 
-use crate::{ssh::Section, ui::command};
+use crate::{
+    hint::{Hints, as_root, say},
+    ssh::Section,
+    ui::command,
+};
 
 /// The addresses of a machine, and its programs that serve or move them.
 #[derive(Debug, Clone, Default)]
@@ -87,16 +91,18 @@ impl Held {
     }
 
     /// How the user gives the address to another node.
-    pub fn hint(&self) -> String {
+    pub fn hint(&self) -> Hints {
         match self.keeper.as_deref() {
-            Some("keepalived") => {
-                "if another node also runs keepalived, then on this node, as root: 'systemctl stop keepalived'"
-                    .to_owned()
-            }
-            Some(keeper) => format!("first let {keeper} move that address to another control plane node"),
-            None => format!(
-                "add that address to another control plane node; then on this node, as root: '{}'",
-                command("ip addr del", [self.cidr.as_str(), "dev", &self.interface])
+            Some("keepalived") => as_root(
+                "if another node also runs keepalived, then on this node",
+                "systemctl stop keepalived",
+            ),
+            Some(keeper) => say(format!(
+                "first let {keeper} move that address to another control plane node"
+            )),
+            None => as_root(
+                "add that address to another control plane node; then on this node",
+                command("ip addr del", [self.cidr.as_str(), "dev", &self.interface]),
             ),
         }
     }

@@ -2,6 +2,13 @@
 
 fail() { printf '%s\n' "$1" >&2; exit 1; }
 
+# The folders in /proc of the programs of the node itself. Pods can run programs with the same names, but in other networks.
+node_processes() { # a pattern for the name, of which the kernel keeps 15 characters
+	grep -slxE "$1" /proc/[0-9]*/comm | while read -r comm; do
+		[ ! "${comm%/comm}/ns/net" -ef /proc/self/ns/net ] || echo "${comm%/comm}"
+	done
+}
+
 # The rest of the function also runs if the connection ends.
 to_the_end() { trap '' HUP INT TERM PIPE; }
 

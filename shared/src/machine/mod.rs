@@ -7,11 +7,15 @@ mod cri;
 #[allow(clippy::unwrap_used)]
 mod tests;
 mod units;
+mod volumes;
 
 use std::{collections::BTreeSet, sync::LazyLock};
 
-pub use self::units::property;
-pub use self::{cri::cri_answer, units::Unit};
+pub use self::{
+    cri::cri_answer,
+    units::{Properties, Unit},
+    volumes::{host_path, host_path_in, mount_of},
+};
 use crate::{installer::Installer, ssh::Section};
 
 /// The socket of a kubelet that uses Docker itself. kubeadm needs exactly this text.

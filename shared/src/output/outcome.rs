@@ -1,5 +1,6 @@
-//! The frame of documents: kind, version and exit code.
+//! The frame of documents: kind, version, time, verdict and exit code.
 
+use jiff::Timestamp;
 use serde::Serialize;
 
 use super::{Format, document};
@@ -11,6 +12,10 @@ use crate::{Error, Exit, Result, ui::Ui};
 pub struct Framed<T> {
     kind: &'static str,
     version: u8,
+    /// When the result was read.
+    pub time: Timestamp,
+    /// `OK`, or one word for what is not.
+    pub verdict: String,
     /// Its other keys.
     #[serde(flatten)]
     pub content: T,
@@ -22,8 +27,19 @@ pub fn framed<T>(kind: &'static str, version: u8, exit: Exit, content: T) -> Fra
     Framed {
         kind,
         version,
+        time: Timestamp::now(),
+        verdict: verdict(exit).to_owned(),
         content,
         exit_code: exit.code(),
+    }
+}
+
+fn verdict(exit: Exit) -> &'static str {
+    match exit {
+        Exit::Done => "OK",
+        Exit::Failed | Exit::Usage => "FAILED",
+        Exit::Refused => "REFUSED",
+        _ => "INCOMPLETE",
     }
 }
 
@@ -42,17 +58,8 @@ struct Failure<'a> {
     hints: &'a [String],
 }
 
-/// Prints what an operation has done, with its error and exit code.
-///
-/// # Errors
-/// The document cannot be written.
-pub fn outcome(
-    ui: &Ui,
-    format: Format,
-    kind: &'static str,
-    content: Option<impl Serialize>,
-    error: Option<&Error>,
-) -> Result<()> {
+/// What an operation has done, with its error and exit code.
+pub fn outcome(kind: &'static str, content: Option<impl Serialize>, error: Option<&Error>) -> Framed<impl Serialize> {
     let outcome = Outcome {
         content,
         error: error.map(|error| Failure {
@@ -61,7 +68,16 @@ pub fn outcome(
             hints: error.hints(),
         }),
     };
-    let whole = framed(kind, 1, error.map_or(Exit::Done, Error::exit), outcome);
-    ui.document(&document(format, &whole)?);
-    Ok(())
+    framed(kind, 1, error.map_or(Exit::Done, Error::exit), outcome)
+}
+
+impl<T: Serialize> Framed<T> {
+    /// Prints it to stdout.
+    ///
+    /// # Errors
+    /// It cannot be serialized.
+    pub fn print(&self, ui: &Ui, format: Format) -> Result<()> {
+        ui.document(&document(format, self)?);
+        Ok(())
+    }
 }

@@ -2,13 +2,15 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use crate::error::Error;
 use crate::ui::Escaped;
 
 /// Why something could not be done on a node.
 ///
 /// As text, it is one sentence. As an [`Error`], it also has what ssh or the node said, and the next command.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum HostError {
     /// `ssh` does not start, or rejects its configuration.
     Ssh(Evidence),
@@ -39,7 +41,7 @@ pub enum HostError {
 }
 
 /// The details of a [`HostError`], as received. Whoever prints them has to escape them.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Evidence {
     /// The name of the node.
     pub node: String,

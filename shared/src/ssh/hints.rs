@@ -21,8 +21,8 @@ pub fn sudo_command(program: &str, words: &[&str], more: &[&str]) -> String {
     )
 }
 
-/// `kubectl evacuate --repair` for a node, in quotes.
+/// `kubectl evacuate --repair` for a node.
 pub fn repair_command(node: &str) -> String {
     let words: [&str; 2] = [&format!("node/{node}"), "--repair"];
-    format!("'{}'", sudo_command("kubectl evacuate", &words, &[]))
+    sudo_command("kubectl evacuate", &words, &[])
 }

@@ -1,17 +1,14 @@
 //! The text of findings and hints, the same in all plugins.
 
 use super::{Styles, escape};
-use crate::{
-    finding::{Finding, Level},
-    report::Severity,
-};
+use crate::finding::{Finding, Severity};
 
 impl Styles {
     /// `Warning: TEXT`, with the label of this severity. `text` is already escaped, and can have colours.
     pub fn labelled(&self, severity: Severity, text: &str) -> String {
         let label = match severity {
             Severity::Info => self.dim("Note:"),
-            Severity::Warning => self.warn("Warning:"),
+            Severity::Warning | Severity::Critical => self.warn("Warning:"),
             Severity::Refusal => self.bad("Refused:"),
         };
         format!("{label} {text}")
@@ -25,25 +22,26 @@ impl Styles {
         }
     }
 
-    /// `WARN Q2  evidence`, and the hint in the next line, after `indent` spaces.
+    /// `WARN Q2  evidence`. Each detail and the hints follow in a line of their own, after `indent` spaces.
     pub fn finding(&self, finding: &Finding, indent: usize) -> String {
-        let word = finding.level.word();
-        let level = match finding.level {
-            Level::Crit => self.bad(word),
-            Level::Warn => self.warn(word),
-            Level::Info => self.dim(word),
+        let word: &str = finding.severity.word();
+        let label: String = match finding.severity {
+            Severity::Critical | Severity::Refusal => self.bad(word),
+            Severity::Warning => self.warn(word),
+            Severity::Info => self.dim(word),
         };
-        let hint = finding
-            .hint
-            .as_ref()
-            .map(|hint| format!("\n{}", self.hint(indent, hint)));
         // After two spaces, the lines of a wrapped text start in the same column.
-        format!(
-            "{level} {}  {}{}",
-            finding.id,
-            escape(&finding.evidence),
-            hint.unwrap_or_default()
-        )
+        let mut lines: Vec<String> = vec![format!("{label} {}  {}", finding.id, escape(&finding.evidence))];
+        lines.extend(
+            finding
+                .details
+                .iter()
+                .map(|line| format!("{:indent$}{}", "", escape(line))),
+        );
+        if !finding.hints.is_empty() {
+            lines.push(self.hint(indent, &finding.hints.to_string()));
+        }
+        lines.join("\n")
     }
 
     pub(super) fn hint(&self, indent: usize, text: &str) -> String {
@@ -57,7 +55,7 @@ mod tests {
 
     #[test]
     fn evidence_and_hint_cannot_add_a_line() {
-        let finding = Finding::new("Q2", Level::Warn, "a\nCRIT").hint("b\nCRIT");
+        let finding = Finding::warning("Q2", "a\nCRIT").hint("b\nCRIT");
         let text = Styles::default().finding(&finding, 4);
         assert_eq!(text, "WARN Q2  a\\nCRIT\n    hint: b\\nCRIT");
     }

@@ -31,9 +31,12 @@ use std::io::{BufRead, IsTerminal};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use crate::error::{Error, Result};
-use crate::report::Severity;
 use sink::{Out, Sinks, WriteFault};
+
+use crate::{
+    error::{Error, Result},
+    finding::Severity,
+};
 
 /// The printer. Clones share everything.
 #[derive(Clone)]

@@ -113,12 +113,12 @@ fn command_to_start(seen: &Value, number: usize) -> &str {
 
 /// The hint of the finding whose evidence begins like this.
 #[track_caller]
-fn hint_of<'a>(seen: &'a Value, id: &str, evidence: &str) -> &'a str {
+fn hint_of(seen: &Value, id: &str, evidence: &str) -> &'static str {
     let is_it = |finding: &&Value| finding["evidence"].as_str().unwrap().starts_with(evidence);
     let Some(found) = findings(seen, id).into_iter().find(is_it) else {
         panic!("no {id} with {evidence:?}: {seen:#}");
     };
-    found["hint"].as_str().unwrap()
+    testsupport::hints_of(found).leak()
 }
 
 /// The first command in a hint.

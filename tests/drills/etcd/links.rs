@@ -10,9 +10,7 @@ use crate::{
 
 fn shows_first(site: &Site, cause: &str) {
     until(cause, || {
-        site.etcd("-o json").json()["findings"][0]["evidence"]
-            .to_string()
-            .contains(cause)
+        site.etcd("-o json").json()["findings"][0].to_string().contains(cause)
     });
 }
 

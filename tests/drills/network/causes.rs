@@ -39,7 +39,8 @@ pub fn closed_by_policy(site: &Site) {
         format!("verb=-A policy=DROP; {rules}"),
         "-P INPUT DROP",
         format!(
-            "iptables -P INPUT ACCEPT; iptables -D INPUT -p tcp --dport 179 -j ACCEPT; verb=-D policy=ACCEPT; {rules}"
+            "iptables -P INPUT ACCEPT; iptables -S INPUT | sed -n '/--dport 179/s/^-A/-D/p' | xargs -L1 iptables
+            verb=-D policy=ACCEPT; {rules}"
         ),
     );
     let of_nftables = (

@@ -133,7 +133,7 @@ pub fn tun_device(site: &Site) {
     site.purge("doctor --fix --yes --only=C04 --step-timeout=10s")
         .expect(1)
         .says("C04 undone");
-    assert!(!calico(site, "set env @ --list").contains("IP_AUTODETECTION_METHOD"));
+    assert!(!calico(site, "set env @ -c calico-node --list").contains("IP_AUTODETECTION_METHOD"));
     calico(site, "set env @ -c calico-node IP=autodetect");
 
     fix(site).says("C04 fixed");

@@ -152,7 +152,7 @@ fn b26_a_second_run_refuses_while_the_first_is_alive_and_takes_over_when_it_is_d
         &kube::api::DeleteParams::default().grace_period(0),
     );
     let ran = third.finish().expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/b26-a already cordoned
     evicting pod b26/quick
     pod/quick evicted
@@ -163,7 +163,7 @@ fn b26_a_second_run_refuses_while_the_first_is_alive_and_takes_over_when_it_is_d
     b26-a: drained in TIME; 2 pods gone: 2 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b26-a --uncordon'
     Note: the backup has 1 deleted object: b26/quick
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
     assert!(is_cordoned(cluster, &a) && !is_locked(cluster, &a));

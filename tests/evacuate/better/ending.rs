@@ -50,7 +50,7 @@ fn b12_the_deadline_is_exact_and_one_for_all_nodes() {
         .map(|pod| &pod["name"])
         .collect();
     assert_eq!(left, ["second", "third"]);
-    assert_text!(&ran.stderr, @"
+    assert_text!(&ran.stderr, @r"
     Warning: deleting Pods that declare no controller: b12/first, b12/second, b12/third
     b12-a: drained in TIME; 1 pod gone: 1 without a replacement
     b12-b: not drained in TIME; 0 pods gone; 1 pod remaining
@@ -62,9 +62,9 @@ fn b12_the_deadline_is_exact_and_one_for_all_nodes() {
     error: --timeout expired
       hint: after the maintenance, run 'kubectl evacuate b12-a --uncordon'
     Note: the backup has 1 deleted object: b12/first
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     Note: the backup has 1 Terminating object: b12/second
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     ");
     let seconds = Duration::from_secs_f64(document["seconds"].as_f64().unwrap());
     assert!((time..time + late / 2).contains(&seconds), "{time:?}, {seconds:?}");

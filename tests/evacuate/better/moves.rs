@@ -148,7 +148,7 @@ fn b16_a_daemon_set_of_another_group_is_a_controller_like_any_other() {
     assert_eq!(real["kind"], "DaemonSet");
     ns.wait_pods_ready(2);
     let ran = evacuate(cluster, &[&a]).expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/b16-a cordoned
     evicting pod b16/kruise
     pod/kruise evicted
@@ -156,7 +156,7 @@ fn b16_a_daemon_set_of_another_group_is_a_controller_like_any_other() {
     --- stderr
     Warning: ignoring DaemonSet-managed Pods: b16/real-HASH
     Warning: DaemonSet b16/agents has no pod: its controller has created none yet
-      hint: 'kubectl describe daemonset/agents -n b16' shows more
+      hint: to see more: 'kubectl describe daemonset/agents -n b16'
     b16-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b16-a --uncordon'
     --- exit Some(0)
@@ -238,12 +238,12 @@ fn b21_a_finalizer_on_a_pod_is_named() {
     );
     ns.wait_pods_ready(1);
     let ran = evacuate(cluster, &[&a, "--timeout=5s"]).expect(5);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/b21-a cordoned
     evicting pod b21/web-0
     --- stderr
     Warning: 1 pod has finalizer example.com/hold (owner unknown): b21/web-0
-      hint: it stays Terminating until the finalizers are removed; 'kubectl finalize pod' shows who should remove them
+      hint: it stays Terminating until the finalizers are removed; to see who should remove them: 'kubectl finalize pod'
     Note: StatefulSet b21/web has only one replica, so it is down until its replacement is Ready: b21/web-0
     Warning: pod b21/web-0 is still Terminating after its grace period, held by finalizer example.com/hold (owner unknown)
       hint: 'kubectl finalize pod web-0 -n b21' shows what to do

@@ -143,6 +143,8 @@ fn b25_one_document_for_programs() {
     let expected = json!({
         "kind": "Evacuation",
         "version": 2,
+        "time": document["time"].as_str().unwrap(),
+        "verdict": "OK",
         "dryRun": "none",
         "outcome": "done",
         "exitCode": 0,
@@ -171,7 +173,7 @@ fn b25_one_document_for_programs() {
         },
         "findings": [{
             "id": "daemonset", "severity": "info", "subjects": [pod(&agent, json!({}))],
-            "evidence": document["findings"][0]["evidence"],
+            "evidence": document["findings"][0]["evidence"], "hints": [],
         }],
     });
     assert_eq!(document, expected, "{}", ran.text());
@@ -201,6 +203,8 @@ fn b25_yaml_says_what_json_says_and_a_refusal_is_a_document_too() {
     {
       "kind": "Evacuation",
       "version": 2,
+      "time": "DATE",
+      "verdict": "REFUSED",
       "dryRun": "none",
       "outcome": "refused",
       "nodes": [
@@ -245,7 +249,8 @@ fn b25_yaml_says_what_json_says_and_a_refusal_is_a_document_too() {
               "uid": "UID"
             }
           ],
-          "evidence": "cannot delete Pods that declare no controller (use --force to override)"
+          "evidence": "cannot delete Pods that declare no controller (use --force to override)",
+          "hints": []
         },
         {
           "id": "duration",
@@ -258,7 +263,8 @@ fn b25_yaml_says_what_json_says_and_a_refusal_is_a_document_too() {
               "uid": "UID"
             }
           ],
-          "evidence": "the run takes at most 30s (the longest grace period, of pod b25r/bare)"
+          "evidence": "the run takes at most 30s (the longest grace period, of pod b25r/bare)",
+          "hints": []
         }
       ],
       "exitCode": 3

@@ -41,7 +41,7 @@ fn k12_naked_pod_forced() {
         let ran = row.evacuate(&["--force"]);
         row.assert_drained(&ran, &pods);
         if row.how == How::Delete {
-            assert_run!(ran, @"
+            assert_run!(ran, @r"
             node/k12-delete-a cordoned
             pod/naked deleted
             node/k12-delete-a drained
@@ -50,7 +50,7 @@ fn k12_naked_pod_forced() {
             k12-delete-a: drained in TIME; 1 pod gone: 1 without a replacement
               hint: after the maintenance, run 'kubectl evacuate k12-delete-a --uncordon'
             Note: the backup has 1 deleted object: k12-delete/naked
-              hint: 'kubectl apply -f SAVED' restores it
+              hint: to restore it: 'kubectl apply -f SAVED'
             --- exit Some(0)
             ");
         }

@@ -110,7 +110,7 @@ fn k05_orphaned_daemonset_pod_forced() {
         let ran = row.evacuate(&["--force"]);
         row.assert_drained(&ran, std::slice::from_ref(&pod));
         if row.how == How::Evict {
-            assert_run!(ran, @"
+            assert_run!(ran, @r"
             node/k05-evict-a cordoned
             evicting pod k05-evict/ds-HASH
             pod/ds-HASH evicted
@@ -120,7 +120,7 @@ fn k05_orphaned_daemonset_pod_forced() {
             k05-evict-a: drained in TIME; 1 pod gone: 1 without a replacement
               hint: after the maintenance, run 'kubectl evacuate k05-evict-a --uncordon'
             Note: the backup has 1 deleted object: k05-evict/ds-HASH
-              hint: 'kubectl apply -f SAVED' restores it
+              hint: to restore it: 'kubectl apply -f SAVED'
             --- exit Some(0)
             ");
         }

@@ -119,7 +119,7 @@ fn b17_an_old_server_does_not_know_the_taint() {
     let asks = |head: &str| head.starts_with("GET /version ") && testsupport::kube_minor() >= 28;
     let gate = Gate::before(idle(), usize::MAX, asks, "200 OK", "application/json", version);
     let ran = gate.run(&[&dead.node, "--powered-off"]).expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/b17old-a cordoned
     evicting pod b17old/stuck
     deleting pod b17old/stuck
@@ -132,7 +132,7 @@ fn b17_an_old_server_does_not_know_the_taint() {
     b17old-a: drained in TIME; 1 pod gone (1 deleted, bypassing budgets): 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b17old-a --uncordon'
     Note: the backup has 1 deleted object: b17old/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
     assert_eq!(dead.ns.get("v1/Pod", "stuck"), None);
@@ -166,7 +166,7 @@ fn fence_saves_what_it_removes() {
     fence-save-a   fence-save/alone   Terminating   TIME of grace left
     fence-save-a   fence-save/stuck   Terminating   TIME of grace left
     Note: the backup has 1 Terminating object: fence-save/stuck
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
     assert_eq!(taints(cluster, &dead.node), [""; 0]);
@@ -177,7 +177,7 @@ fn fence_saves_what_it_removes() {
     let at_once = kube::api::DeleteParams::default().grace_period(0);
     cluster.delete_with("v1/Pod", name, "alone", &at_once);
     let ran = live.finish().expect(0);
-    assert_run!(in_any_order(&ran), @"
+    assert_run!(in_any_order(&ran), @r"
     node/fence-save-a already cordoned
     node/fence-save-a drained
     node/fence-save-a tainted
@@ -190,7 +190,7 @@ fn fence_saves_what_it_removes() {
     fence-save-a: drained in TIME; 2 pods gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate fence-save-a --uncordon'
     Note: the backup has 2 deleted objects: fence-save/alone, fence-save/stuck
-      hint: 'kubectl apply -f SAVED' restores them
+      hint: to restore them: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
 }

@@ -36,7 +36,7 @@ fn b17_nothing_is_forced_that_nobody_has_confirmed() {
     assert!(!scene::is_cordoned(dead.ns.cluster(), &dead.node));
     // The flags of drain still work.
     let ran = dead.evacuate(&["--grace-period=0", "--force"]).expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/b17q-a cordoned
     evicting pod b17q/stuck
     pod/stuck evicted
@@ -50,7 +50,7 @@ fn b17_nothing_is_forced_that_nobody_has_confirmed() {
     b17q-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b17q-a --uncordon'
     Note: the backup has 1 deleted object: b17q/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
 }
@@ -112,7 +112,7 @@ fn b18_a_kubelet_that_reports_is_not_off() {
     live.wait_for("evicting pod b18f/stuck");
     alive.collect();
     let ran = live.finish().expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/b18f-a cordoned
     evicting pod b18f/stuck
     pod/stuck evicted
@@ -125,7 +125,7 @@ fn b18_a_kubelet_that_reports_is_not_off() {
     b18f-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate b18f-a --uncordon'
     Note: the backup has 1 deleted object: b18f/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
 }
@@ -193,11 +193,11 @@ fn b17_a_silent_node_is_not_removed() {
     --- exit Some(3)
     ");
     let ran = dead.evacuate(&["--delete", "--yes", "--powered-off=false"]).expect(3);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     --- stderr
     error: refused to evacuate b17r-a; nothing was changed
       cause: node/b17r-a is unreachable: deleting it would force-delete pods that may still run there
-      hint: if its machine is definitely powered off, re-run with --powered-off; if it is on, 'kubectl evacuate node/b17r-a --repair --sudo' says why
+      hint: if its machine is definitely powered off, re-run with --powered-off; if it is on, to see why: 'kubectl evacuate node/b17r-a --repair --sudo'
     --- exit Some(3)
     ");
     dead.evacuate(&["--delete", "--yes", "--powered-off"]).expect(0);

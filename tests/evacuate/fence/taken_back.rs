@@ -17,7 +17,7 @@ fn fence_is_lifted_when_the_pods_are_gone() {
     dead.collect();
     let ran = live.finish().expect(0);
     dead.assert_lifted(&ran.text());
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/fence-gone-a cordoned
     evicting pod fence-gone/stuck
     node/fence-gone-a tainted
@@ -31,7 +31,7 @@ fn fence_is_lifted_when_the_pods_are_gone() {
     fence-gone-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate fence-gone-a --uncordon'
     Note: the backup has 1 deleted object: fence-gone/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
 }
@@ -60,7 +60,7 @@ fn fence_is_lifted_when_the_node_comes_back() {
     NODE   REMAINING POD   STATE   REASON
     fence-back-a   fence-back/stuck   Terminating   TIME of grace left
     Note: the backup has 1 Terminating object: fence-back/stuck
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
 }
@@ -94,7 +94,7 @@ fn fence_is_lifted_when_leases_may_not_be_read_any_more() {
     NODE   REMAINING POD   STATE   REASON
     fence-blind-a   fence-blind/stuck   Terminating   TIME of grace left
     Note: the backup has 1 Terminating object: fence-blind/stuck
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
     dead.assert_lifted(&ran.text());
@@ -122,7 +122,7 @@ fn fence_is_lifted_when_the_lease_is_renewed() {
     NODE   REMAINING POD   STATE   REASON
     fence-lease-a   fence-lease/stuck   Terminating   TIME of grace left
     Note: the backup has 1 Terminating object: fence-lease/stuck
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
     dead.assert_lifted(&ran.text());
@@ -152,11 +152,11 @@ fn fence_that_was_cut_off_is_taken_back_or_ended() {
     cut();
     // A run without `--powered-off` names the taint and the commands.
     let ran = dead.evacuate(&["--powered-off=false"]).expect(3);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     --- stderr
     error: refused to evacuate fence-cut-a; nothing was changed
       cause: an interrupted evacuation left node/fence-cut-a tainted as out of service: all its pods would be evicted when the node comes back
-      hint: undo it with 'kubectl evacuate fence-cut-a --uncordon'; or, if the machine is still powered off, re-run with --powered-off to continue
+      hint: to undo it: 'kubectl evacuate fence-cut-a --uncordon'; or, if the machine is still powered off, re-run with --powered-off to continue
     --- exit Some(3)
     ");
     let ran = dead.evacuate(&["--uncordon"]).expect(0);
@@ -184,7 +184,7 @@ fn fence_of_somebody_else_stays() {
     let live = Live::start(crate::kit::command(dead.ns.cluster(), &[&dead.node, "--powered-off"]));
     dead.collect();
     let ran = live.finish().expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/fence-theirs-a cordoned
     evicting pod fence-theirs/stuck
     pod/stuck evicted
@@ -196,7 +196,7 @@ fn fence_of_somebody_else_stays() {
     fence-theirs-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate fence-theirs-a --uncordon'
     Note: the backup has 1 deleted object: fence-theirs/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
     assert_eq!(taints(dead.ns.cluster(), &dead.node), [TAINT]);
@@ -266,7 +266,7 @@ fn fence_is_lifted_when_the_claim_is_removed() {
     NODE   REMAINING POD   STATE   REASON
     fence-claim-a   fence-claim/stuck   Terminating   TIME of grace left
     Note: the backup has 1 Terminating object: fence-claim/stuck
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
     dead.assert_lifted(&ran.text());
@@ -295,7 +295,7 @@ fn fence_whose_taint_somebody_takes_off_ends() {
     NODE   REMAINING POD   STATE   REASON
     fence-off-a   fence-off/stuck   Terminating   TIME of grace left
     Note: the backup has 1 Terminating object: fence-off/stuck
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
     dead.assert_lifted(&ran.text());

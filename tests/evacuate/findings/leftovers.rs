@@ -32,7 +32,7 @@ pub fn leftovers(cluster: &Cluster) {
     node "left-a" deleted
     --- stderr
     Warning: the kubelet of node/left-a is running: when it restarts, it registers the node again, without the cordon
-      hint: after the deletion, run 'systemctl disable --now kubelet' on the machine
+      hint: after the deletion, on node left-a, as root: 'systemctl disable --now kubelet'
     left-a: drained and deleted from the cluster in TIME; 0 pods gone
     Warning: the garbage collector has not deleted lease kube-node-lease/left-a yet
       hint: check kube-controller-manager if this persists
@@ -41,7 +41,7 @@ pub fn leftovers(cluster: &Cluster) {
     Note: the network plugin still has objects of node/left-a: left-a
       hint: their controllers usually delete them within minutes
     Note: the backup has 1 deleted object: left-a
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     "#);
 }

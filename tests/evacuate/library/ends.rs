@@ -48,7 +48,7 @@ fn n01_namespace_that_ends() {
     let at_once = DeleteParams::default().grace_period(0);
     ns.cluster().delete_with("v1/Pod", ns.name(), "naked", &at_once);
     let ran = run.finish().expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/n01-a cordoned
     evicting pod n01/naked
     node/n01-a drained
@@ -60,7 +60,7 @@ fn n01_namespace_that_ends() {
     n01-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate n01-a --uncordon'
     Note: the backup has 1 deleted object: n01/naked
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
 }

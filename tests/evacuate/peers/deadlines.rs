@@ -124,7 +124,7 @@ fn p17_every_warning_is_kept() {
     place.ns.daemonset("ds", &Shape::new().empty_dir());
     place.ns.wait_pods_ready(3);
     let ran = place.evacuate(&["--force", "--delete-emptydir-data"]).expect(0);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/p17-a cordoned
     evicting pod p17/naked
     pod/naked evicted
@@ -136,7 +136,7 @@ fn p17_every_warning_is_kept() {
     p17-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate p17-a --uncordon'
     Note: the backup has 1 deleted object: p17/naked
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     ");
     assert_eq!(names(&place.ns.pods()).len(), 2, "those of the DaemonSet");

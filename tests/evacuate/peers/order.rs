@@ -169,11 +169,11 @@ fn p10_stuck_pod_is_passed_over_on_request() {
     place.ns.wait_pods_ready(1);
     place.ns.delete("v1/Pod", "db-0");
     let ran = place.evacuate(&["--timeout=4s"]).expect(5);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/p10-a cordoned
     --- stderr
     Warning: 1 pod has finalizer example.com/stuck (owner unknown): p10/db-0
-      hint: it stays Terminating until the finalizers are removed; 'kubectl finalize pod' shows who should remove them
+      hint: it stays Terminating until the finalizers are removed; to see who should remove them: 'kubectl finalize pod'
     Warning: pod p10/db-0 is still Terminating after its grace period, held by finalizer example.com/stuck (owner unknown)
       hint: 'kubectl finalize pod db-0 -n p10' shows what to do
     p10-a: not drained in TIME; 0 pods gone; 1 pod remaining

@@ -289,6 +289,8 @@ fn r05_a_denied_cordon_is_found_before_anything_is_changed() {
     {
       "kind": "Evacuation",
       "version": 2,
+      "time": "DATE",
+      "verdict": "FAILED",
       "dryRun": "none",
       "outcome": "failed",
       "nodes": [
@@ -312,7 +314,8 @@ fn r05_a_denied_cordon_is_found_before_anything_is_changed() {
           "id": "cordon-denied",
           "severity": "refusal",
           "subjects": [],
-          "evidence": "cannot cordon node/r05-denied-a: nodes \"r05-denied-a\" is forbidden: ValidatingAdmissionPolicy 'r05-no-cordon' with binding 'r05-no-cordon' denied request: r05-no-cordon says no"
+          "evidence": "cannot cordon node/r05-denied-a: nodes \"r05-denied-a\" is forbidden: ValidatingAdmissionPolicy 'r05-no-cordon' with binding 'r05-no-cordon' denied request: r05-no-cordon says no",
+          "hints": []
         }
       ],
       "exitCode": 1
@@ -351,7 +354,7 @@ fn r05_a_dead_node_whose_annotations_are_at_their_limit() {
     r05-dead-a: drained in TIME; 1 pod gone: 1 without a replacement
       hint: after the maintenance, run 'kubectl evacuate r05-dead-a --uncordon'
     Note: the backup has 1 deleted object: r05-dead/stuck
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(0)
     "#);
     dead.assert_lifted(&ran.text());

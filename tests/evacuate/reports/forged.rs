@@ -121,6 +121,8 @@ fn r47_a_forged_cordon_is_not_lifted_with_many_others() {
     {
       "kind": "Uncordon",
       "version": 2,
+      "time": "DATE",
+      "verdict": "INCOMPLETE",
       "dryRun": "none",
       "nodes": [
         {

@@ -85,7 +85,7 @@ fn r09_a_job_without_a_retry_is_refused_saved_and_comes_back() {
 
     let state = tempfile::tempdir().unwrap();
     let ran = saving(&place, state.path(), &["--force"]).expect(0);
-    assert_run!(wherever(&ran), @"
+    assert_run!(wherever(&ran), @r"
     node/r09-a cordoned
     evicting pod r09/import-HASH
     pod/import-HASH evicted
@@ -96,7 +96,7 @@ fn r09_a_job_without_a_retry_is_refused_saved_and_comes_back() {
     r09-a: drained in TIME; 1 pod gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate r09-a --uncordon'
     Warning: 1 Job fails, because its pods were evicted: r09/import
-      hint: 'kubectl replace --force -f SAVED/001-job-r09-import.yaml' starts it again
+      hint: to start it again: 'kubectl replace --force -f SAVED/001-job-r09-import.yaml'
     --- exit Some(0)
     ");
     wait_condition(&place, "import", "Failed");
@@ -185,7 +185,7 @@ fn r09_every_way_in_which_a_job_fails() {
     ends_as_failed(&place, &policy);
     ends_as_failed(&place, &late);
     let ran = live.finish().expect(0);
-    assert_text!(wherever(&ran).stderr, @"
+    assert_text!(wherever(&ran).stderr, @r"
     Warning: deleting Pods whose Job fails without them: r09w/late (backoffLimit 0, failed 0), r09w/two (backoffLimit 1, failed 0, 2 pods evicted) (r09w/late-HASH, r09w/two-HASH, r09w/two-HASH)
     Warning: deleting Pods whose Job fails without them: r09w/policy (podFailurePolicy FailJob) (r09w/policy-HASH)
     Warning: deleting Pods whose Job index fails without them: r09w/index (index 0: backoffLimitPerIndex 0, failed 0) (r09w/index-0-HASH)
@@ -193,7 +193,7 @@ fn r09_every_way_in_which_a_job_fails() {
     r09w-a: drained in TIME; 5 pods gone: WHERE
       hint: after the maintenance, run 'kubectl evacuate r09w-a --uncordon'
     Warning: 4 Jobs fail, because their pods were evicted: r09w/index, r09w/late, r09w/policy, r09w/two
-      hint: 'kubectl replace --force -f FILE' starts one again; the files are SAVED/*-job-*.yaml
+      hint: to start one again: 'kubectl replace --force -f FILE'; the files are SAVED/*-job-*.yaml
     ");
     for name in ["two", "policy", "late"] {
         wait_condition(&place, name, "Failed");

@@ -287,7 +287,7 @@ fn r03_a_number_is_counted_without_controllers() {
     r03-number-a   r03-number/three   Failed   budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
     r03-number-a   r03-number/two   Failed   budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
     Note: the backup has 1 deleted object: r03-number/one
-      hint: 'kubectl apply -f SAVED' restores it
+      hint: to restore it: 'kubectl apply -f SAVED'
     --- exit Some(4)
     "#);
     let saved = files(state.path());
@@ -303,7 +303,7 @@ fn r03_a_pod_that_is_still_terminating_is_not_called_saved() {
     place.ns.wait_pods_ready(1);
     let state = tempfile::tempdir().unwrap();
     let ran = evacuate(&place, state.path(), &["--force", "--timeout=2s"]).expect(5);
-    assert_run!(ran, @"
+    assert_run!(ran, @r"
     node/r03-slow-a cordoned
     evicting pod r03-slow/slow
     --- stderr
@@ -314,7 +314,7 @@ fn r03_a_pod_that_is_still_terminating_is_not_called_saved() {
     r03-slow-a   r03-slow/slow   Terminating   TIME of grace left
     error: --timeout expired
     Note: the backup has 1 Terminating object: r03-slow/slow
-      hint: once it is deleted, 'kubectl apply -f SAVED' restores it
+      hint: once it is deleted, to restore it: 'kubectl apply -f SAVED'
     --- exit Some(5)
     ");
     assert_eq!(files(state.path()).len(), 2);

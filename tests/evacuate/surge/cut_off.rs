@@ -90,6 +90,8 @@ fn surge_that_was_cut_off_is_undone_on_the_way_back() {
     {
       "kind": "Uncordon",
       "version": 2,
+      "time": "DATE",
+      "verdict": "OK",
       "dryRun": "none",
       "nodes": [
         {
@@ -176,6 +178,8 @@ fn surge_that_was_cut_off_and_may_not_be_undone() {
     {
       "kind": "Uncordon",
       "version": 2,
+      "time": "DATE",
+      "verdict": "FAILED",
       "dryRun": "none",
       "nodes": [],
       "surges": [

@@ -86,10 +86,13 @@ fn r26_an_object_of_another_namespace_in_a_version_that_is_gone() {
         .iter()
         .find(|f| f["id"] == "version-gone")
         .unwrap_or(&Value::Null);
-    let words = ["evidence", "hint"].map(|field| found[field].as_str().unwrap_or_default());
-    assert_text!(words.join("\n"), @"
+    let words = [
+        found["evidence"].as_str().unwrap_or_default(),
+        &testsupport::hints_of(found),
+    ];
+    assert_text!(words.join("\n"), @r"
     objects of relics.r26.example.com are stored in version v1alpha1, which its definition lacks, so no namespace can be deleted: request to convert CR from an invalid group/version: r26.example.com/v1alpha1
-    add version v1alpha1 to the definition again, with storage: false; 'kubectl finalize ns NAME --force-up-to=repair' does that for a stuck namespace
+    add version v1alpha1 to the definition again, with storage: false; for a stuck namespace, this does it: 'kubectl finalize ns NAME --force-up-to=repair'
     ");
     scene.mended_as_hinted();
     assert!(

@@ -10,7 +10,7 @@ use upkeep_cni::{
     facts::{Cluster, Machine},
     gather::node::{local, write_rules},
 };
-use upkeep_network::checks::examine;
+use upkeep_network::{diagnosis::NetworkDiagnosis, facts::Facts, options::Scope};
 
 thread_local! {
     static CATALOGUE: Catalogue = Catalogue::built_in().unwrap();
@@ -76,7 +76,12 @@ pub fn outputs(input: &[u8]) -> bool {
             address: "10.0.0.1".to_owned(),
             local: Ok(local),
         };
-        examine(&[machine], cluster, catalogue, &[], &[]);
+        let facts = Facts {
+            cluster: cluster.clone(),
+            machines: vec![machine],
+            ..Facts::default()
+        };
+        NetworkDiagnosis::of(&facts, catalogue, &Scope::default(), &[]);
     });
     is_valid
 }

@@ -15,7 +15,7 @@ use upkeep_etcd::metrics::Metrics;
 use upkeep_network::{facts::HostFacts, probe};
 use upkeep_node::{
     firewall::{Block, Connection, End, Firewall},
-    health::{Diagnosis, Reading, View},
+    health::{NodeDiagnosis, Reading, View},
 };
 
 const CA: &[u8] = include_bytes!("../inputs/certificates/ca.der");
@@ -74,7 +74,7 @@ fn health(input: &[u8]) -> bool {
     let Ok((own, others)) = serde_json::from_slice::<(Reading, Vec<Reading>)>(input) else {
         return false;
     };
-    let fault = Diagnosis::of(&own, &others, &View::default()).fault;
+    let fault = NodeDiagnosis::of(&own, &others, &View::default()).fault;
     assert!(fault.is_none_or(|fault| !fault.summary.is_empty()));
     true
 }

@@ -43,3 +43,10 @@ pub fn assert_one_screen(screen: &str) -> String {
     eprintln!("{screen}");
     Vec::from_iter(screen.split_whitespace()).join(" ")
 }
+
+/// The hints of a finding in JSON, as a screen words them.
+#[track_caller]
+pub fn hints_of(finding: &serde_json::Value) -> String {
+    let hints = serde_json::from_value::<upkeep::hint::Hints>(finding["hints"].clone());
+    hints.unwrap_or_else(|error| panic!("{error}: {finding:#}")).to_string()
+}

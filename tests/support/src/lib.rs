@@ -73,7 +73,7 @@ pub use binaries::find as program;
 pub use cluster::Cluster;
 pub use etcd::{Cert, Cut, Disk, ETCD, Etcd, EtcdMember, Stacked};
 pub use felix::{CNI_TOOLS, Felix};
-pub use hints::assert_one_screen;
+pub use hints::{assert_one_screen, hints_of};
 pub use hosts::{Hosts, TestHost};
 pub use https::{Asked, Https};
 pub use images::add_images;

@@ -4,8 +4,9 @@ use serde::Serialize;
 use upkeep::{
     Exit, Result,
     finding::Finding,
+    hint::say,
     output::{self, Format},
-    ui::{Ui, escape},
+    ui::Ui,
 };
 use upkeep_network::{
     doctor::{Outcome, Repaired},
@@ -26,7 +27,7 @@ pub fn show(ui: &Ui, format: Format, outcome: &Outcome) -> Result<()> {
     let (ranked, unread, exit) = (&outcome.findings, &outcome.unread, outcome.exit);
     if format.is_document() {
         let content = Document {
-            findings: &Vec::from_iter(ranked.causes.iter().chain(&ranked.effects).map(Found::whole)),
+            findings: &Vec::from_iter(ranked.causes.iter().chain(&ranked.effects).map(|found| &found.finding)),
             unread,
             packets: outcome.packets.as_deref(),
             repairs: outcome.repairs.as_deref(),
@@ -68,13 +69,7 @@ fn show_findings(ui: &Ui, format: Format, Ranked { causes, effects }: &Ranked) {
         let text: String = ui
             .out_styles()
             .finding(&with_short_hint(found, &shown[..place]), INDENT);
-        let mut lines = text.lines();
-        ui.prose(lines.next().unwrap_or_default());
-        found
-            .details
-            .iter()
-            .for_each(|line| ui.prose(&format!("{:INDENT$}{}", "", escape(line))));
-        lines.for_each(|line| ui.prose(line));
+        text.lines().for_each(|line| ui.prose(line));
     }
     let mut phrases: Vec<String> = Vec::new();
     for phrase in effects
@@ -91,15 +86,18 @@ fn show_findings(ui: &Ui, format: Format, Ranked { causes, effects }: &Ranked) {
     }
 }
 
-/// If an earlier finding has the same hint, one command solves both.
+/// If an earlier finding has the same hints, one command solves both.
 fn with_short_hint(found: &Found, earlier: &[&Found]) -> Finding {
     let finding: Finding = found.finding.clone();
+    if let Some(cause) = found.cause {
+        return finding.hint(say(format!("for the cause, see {cause}")).and(&found.hints));
+    }
     match earlier
         .iter()
-        .find(|other| other.hint.is_some() && other.hint == found.hint)
+        .find(|other| !other.hints.is_empty() && other.hints == found.hints)
     {
         Some(other) if other.id != found.id => finding.hint(format!("the same as for {}", other.id)),
-        Some(_) if earlier.last().is_some_and(|last| last.hint == found.hint) => finding.hint("as above"),
+        Some(_) if earlier.last().is_some_and(|last| last.hints == found.hints) => finding.hint("as above"),
         _ => finding,
     }
 }
@@ -107,7 +105,7 @@ fn with_short_hint(found: &Found, earlier: &[&Found]) -> Finding {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document<'a> {
-    findings: &'a [Finding],
+    findings: &'a [&'a Finding],
     unread: &'a [Unread],
     #[serde(skip_serializing_if = "Option::is_none")]
     packets: Option<&'a [Sent]>,
@@ -119,12 +117,12 @@ struct Document<'a> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use upkeep::finding::Level;
+    use upkeep::finding::Severity;
     use upkeep_network::topic::{Topic, rank};
 
     #[test]
     fn a_hint_is_shown_once() {
-        let finding = |id: &'static str, hint: &str| Finding::new(id, Level::Crit, "no pod starts").hint(hint);
+        let finding = |id: &'static str, hint: &str| Finding::new(id, Severity::Critical, "no pod starts").hint(hint);
         let findings = [
             finding("C05", "run x"),
             finding("C05", "run x"),
@@ -133,7 +131,11 @@ mod tests {
         ];
         let (ui, captured) = Ui::captured();
         let outcome = Outcome {
-            findings: rank(&findings.map(|one| Found::new(Topic::Other, one))),
+            findings: rank(&findings.map(|finding| Found {
+                finding,
+                topic: Topic::Other,
+                keys: [].into(),
+            })),
             unread: Vec::new(),
             packets: None,
             repairs: None,

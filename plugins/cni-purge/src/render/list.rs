@@ -114,14 +114,19 @@ fn state(styles: &Styles, state: State) -> String {
 
 /// Prints the reasons of states, and if wanted what only looks like a part of a CNI. Nodes with the same text share a
 /// line.
-fn notes(ui: &Ui, has_doubts: bool, rows: &[Row]) {
+fn notes(ui: &Ui, has_lookalikes: bool, rows: &[Row]) {
     let mut notes: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     // Why a node is unreachable follows with its hint.
     for row in rows.iter().filter(|row| row.state != State::Unreachable) {
         let reason = row.reason.iter().map(|reason| format!("{}: {reason}", row.cni));
-        let doubts = row.doubts.iter().filter(|_| has_doubts);
-        let doubts = doubts.map(|doubt| format!("{}: not counted: {}, because {}", doubt.cni, doubt.what, doubt.why));
-        for text in reason.chain(doubts) {
+        let lookalikes = row.lookalikes.iter().filter(|_| has_lookalikes);
+        let lookalikes = lookalikes.map(|lookalike| {
+            format!(
+                "{}: not counted: {}, because {}",
+                lookalike.cni, lookalike.what, lookalike.why
+            )
+        });
+        for text in reason.chain(lookalikes) {
             notes.entry(text).or_default().push(&row.node);
         }
     }
@@ -173,9 +178,9 @@ impl<'a> Line<'a> {
         for claim in &row.claims {
             all.entry(claim.item.kind()).or_default().push(items::text(&claim.item));
         }
-        let similar = row.doubts.iter().map(|doubt| Similar {
-            item: &doubt.what,
-            reason: &doubt.why,
+        let similar = row.lookalikes.iter().map(|lookalike| Similar {
+            item: &lookalike.what,
+            reason: &lookalike.why,
         });
         Self {
             node: &row.node,
@@ -194,8 +199,8 @@ impl<'a> Line<'a> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::decide::Doubt;
-    use upkeep::finding::Level;
+    use crate::decide::Lookalike;
+    use upkeep::finding::Severity;
 
     fn row(node: &str, cni: &str, state: State) -> Row {
         Row {
@@ -205,7 +210,7 @@ mod tests {
             sandboxes: None,
             counts: BTreeMap::new(),
             claims: Vec::new(),
-            doubts: Vec::new(),
+            lookalikes: Vec::new(),
             reason: None,
         }
     }
@@ -219,7 +224,7 @@ mod tests {
             ("sets", 26),
             ("routes", 5),
         ];
-        let doubt = Doubt {
+        let lookalike = Lookalike {
             cni: "calico".to_owned(),
             what: "link calibre0".to_owned(),
             why: "it is a bridge".to_owned(),
@@ -228,7 +233,7 @@ mod tests {
             Row {
                 sandboxes: Some(12),
                 counts: counts.into(),
-                doubts: vec![doubt],
+                lookalikes: vec![lookalike],
                 ..row("node1", "calico", State::Active)
             },
             Row {
@@ -247,7 +252,7 @@ mod tests {
     fn shown(format: Format) -> String {
         let (ui, captured) = Ui::captured();
         let unread = Unread {
-            level: Level::Warn,
+            severity: Severity::Warning,
             evidence: "cannot connect to node node3 by SSH".to_owned(),
             hint: "run 'ssh node3'".to_owned(),
         };
@@ -281,8 +286,8 @@ not read: cannot connect to node node3 by SSH
 ";
         assert_eq!(shown(Format::Table), wanted);
         let wide = shown(Format::Wide);
-        let doubt = "calico: not counted: link calibre0, because it is a bridge (node1)\n";
-        assert!(wide.contains(doubt), "{wide}");
+        let lookalike = "calico: not counted: link calibre0, because it is a bridge (node1)\n";
+        assert!(wide.contains(lookalike), "{wide}");
     }
 
     #[test]

@@ -10,7 +10,8 @@ use upkeep::{
     ui::{list, plural},
 };
 use upkeep_network::{
-    change::{Object, is_ready},
+    change::Object,
+    facts::is_ready,
     probe::{Paths, Probe},
 };
 

@@ -68,7 +68,7 @@ impl Cilium<'_> {
 
 impl<'a> Facts<'a> {
     pub async fn read(changer: &Changer<'_>, access: &'a Access, source: &'a Source<'a>) -> Result<Self> {
-        let cluster = &access.cluster;
+        let cluster = &access.facts.cluster;
         let agent = |cni: &str| {
             Target::new(changer.catalogue, cni)?
                 .agents(cluster)

@@ -54,13 +54,13 @@ pub async fn run(cli: &Cli, ui: &Ui, catalogue: &Catalogue, cni: &str) -> Result
     };
     let result = session::with(cli, ui, async |access, run| {
         access.read(ui, catalogue).await?;
-        refuse(source.title, unread_cluster(&access.cluster))?;
+        refuse(source.title, unread_cluster(&access.facts.cluster))?;
         let changer = Changer::new(ui, catalogue, access, run, session::network_lock).await?;
         Box::pin(replace(cli, &changer, access, &source, &mut report)).await
     })
     .await;
     if let Some(format) = cli.output.filter(|format| format.is_document()) {
-        output::outcome(ui, format, "CniMigration", Some(report), result.as_ref().err())?;
+        output::outcome("CniMigration", Some(report), result.as_ref().err()).print(ui, format)?;
     }
     result.map(|()| Exit::Done)
 }
@@ -75,15 +75,15 @@ async fn replace(
     let (Changer { ui, catalogue, api, .. }, target) = (changer, &source.target);
     let removal = Removal {
         catalogue,
-        cluster: &access.cluster,
+        cluster: &access.facts.cluster,
         target,
         mode: Mode::Uninstall,
     };
     let mut objects = gather::objects::read(api, target.entries()).await?;
-    let preview = Preview::new(&removal, &access.machines, Some(&objects));
+    let preview = Preview::new(&removal, &access.facts.machines, Some(&objects));
     // What would refuse the removal at the end refuses now.
     let (installed, mut refusals) =
-        Installed::read(cli, api, &removal, &access.machines, &preview, &mut objects, true).await?;
+        Installed::read(cli, api, &removal, &access.facts.machines, &preview, &mut objects, true).await?;
     let facts = Facts::read(changer, access, source).await?;
 
     let choose = |pod: &PlacedPod<'_>| installed.chooses(pod);
@@ -325,11 +325,11 @@ async fn finish(mover: &Mover<'_>) -> Result<()> {
     );
     let removal = Removal {
         catalogue,
-        cluster: &now.cluster,
+        cluster: &now.facts.cluster,
         target,
         mode: Mode::Uninstall,
     };
-    let left = now.machines.iter().filter(|machine| {
+    let left = now.facts.machines.iter().filter(|machine| {
         !machine
             .local
             .as_ref()

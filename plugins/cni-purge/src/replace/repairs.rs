@@ -5,14 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use ipnet::Ipv4Net;
 use upkeep::{
     Result,
+    hint::as_root,
     ssh::Script,
     ui::{command, escape, list},
 };
 use upkeep_network::{
     access::Access,
     change::{Changer, Edit},
-    checks::{Setting, take_internal_ip},
+    checks::take_internal_ip,
     fix::settings::{Place, obstacle},
+    remedy::Setting,
 };
 
 use super::facts::Facts;
@@ -121,10 +123,11 @@ impl<'a> Repairs<'a> {
                     "rp_filter would drop the packets of Cilium on {}",
                     list(self.strict.keys(), 5)
                 ),
-                format!(
-                    "on these nodes, as root: '{}'",
-                    command("sysctl -ew", settings.iter().map(String::as_str))
-                ),
+                as_root(
+                    "on these nodes",
+                    command("sysctl -ew", settings.iter().map(String::as_str)),
+                )
+                .to_string(),
             )
         });
         let detection = self.detection.iter().map(|(agent, ..)| {

@@ -7,7 +7,8 @@ use kube::{ResourceExt as _, api::ListParams};
 use upkeep::{Error, Result, ssh::Host, ui::escape};
 use upkeep_network::{
     access::Access,
-    change::{Permitted, is_ready},
+    change::Permitted,
+    facts::is_ready,
     probe::{Kind, Probe},
 };
 
@@ -178,10 +179,7 @@ impl Mover<'_> {
         let mut problems: Vec<(String, String)> = Vec::new();
         for _ in 0..PROBES {
             let report = probe.run().await?;
-            problems = report
-                .problems()
-                .map(|(why, hint)| (why.to_owned(), hint.to_owned()))
-                .collect();
+            problems = report.doubts();
             let mut own = report
                 .packets
                 .iter()

@@ -2,22 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use jiff::Timestamp;
 use serde::Serialize;
 use upkeep::{
     Exit,
     output::{Framed, framed},
 };
 use upkeep_etcd::{
-    Diagnosis, Facts, Finding, Id, Layout, Row, State, Unchecked, Verdict, Version, Via, metrics::Alarm,
+    EtcdDiagnosis, Facts, Finding, Id, Layout, Row, State, Unchecked, Verdict, Version, Via, metrics::Alarm,
 };
 
 /// One status.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Document<'a> {
-    time: Timestamp,
-    verdict: Verdict,
     #[serde(rename = "clusterID", skip_serializing_if = "Option::is_none")]
     cluster: Option<Id>,
     /// These four are null if the verdict is `UNKNOWN`.
@@ -89,12 +86,10 @@ struct Endpoint<'a> {
 
 impl<'a> Document<'a> {
     /// The document of a status.
-    pub fn of(facts: &'a Facts, diagnosis: &'a Diagnosis) -> Framed<Self> {
+    pub fn of(facts: &'a Facts, diagnosis: &'a EtcdDiagnosis) -> Framed<Self> {
         let margin = diagnosis.margin;
         let known = |number: usize| (diagnosis.verdict != Verdict::Unknown).then_some(number);
         let content = Self {
-            time: facts.began,
-            verdict: diagnosis.verdict,
             cluster: diagnosis.cluster,
             voters: known(margin.voters),
             quorum: known(margin.need),
@@ -129,7 +124,9 @@ impl<'a> Document<'a> {
             next: diagnosis.next(facts),
         };
         let exit = if diagnosis.is_bad() { Exit::Failed } else { Exit::Done };
-        framed("EtcdStatus", 1, exit, content)
+        let mut document = framed("EtcdStatus", 1, exit, content);
+        (document.time, document.verdict) = (facts.began, diagnosis.verdict.to_string());
+        document
     }
 }
 

@@ -14,7 +14,7 @@ use upkeep::{
     output::{self, Format},
     ui::Ui,
 };
-use upkeep_etcd::{Change, Diagnosis, Facts};
+use upkeep_etcd::{Change, EtcdDiagnosis, Facts};
 
 /// The output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -44,7 +44,7 @@ impl Form {
 ///
 /// # Errors
 /// A document that cannot be written.
-pub fn show(ui: &Ui, form: Form, facts: &Facts, diagnosis: &Diagnosis) -> Result<()> {
+pub fn show(ui: &Ui, form: Form, facts: &Facts, diagnosis: &EtcdDiagnosis) -> Result<()> {
     match form {
         Form::Table => table::show(ui, false, facts, diagnosis),
         Form::Wide => table::show(ui, true, facts, diagnosis),
@@ -58,7 +58,7 @@ pub fn show(ui: &Ui, form: Form, facts: &Facts, diagnosis: &Diagnosis) -> Result
 ///
 /// # Errors
 /// A document that cannot be written.
-pub fn changes(ui: &Ui, form: Form, facts: &Facts, diagnosis: &Diagnosis, changes: &[Change]) -> Result<()> {
+pub fn changes(ui: &Ui, form: Form, facts: &Facts, diagnosis: &EtcdDiagnosis, changes: &[Change]) -> Result<()> {
     match form {
         Form::Table | Form::Wide => table::changes(ui, changes),
         _ => show(ui, form, facts, diagnosis)?,

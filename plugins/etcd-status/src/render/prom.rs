@@ -5,10 +5,10 @@
 use std::{collections::BTreeMap, fmt::Display};
 
 use upkeep::ui::escape;
-use upkeep_etcd::{Diagnosis, Facts, Level, Row, Verdict};
+use upkeep_etcd::{EtcdDiagnosis, Facts, Row, Severity, Verdict};
 
 /// The metrics of a status.
-pub fn text(facts: &Facts, diagnosis: &Diagnosis) -> String {
+pub fn text(facts: &Facts, diagnosis: &EtcdDiagnosis) -> String {
     let mut page = Page::default();
     page.gauge("time_seconds", "When the status was read, in seconds since 1970.");
     page.value(&[], facts.began.as_second());
@@ -58,12 +58,12 @@ pub fn text(facts: &Facts, diagnosis: &Diagnosis) -> String {
         page.members(diagnosis, |row| Some((Vec::new(), figure(row)?)));
     }
     page.gauge("findings", "Number of findings by check and level.");
-    let mut of: BTreeMap<(&str, Level), u64> = BTreeMap::new();
+    let mut of: BTreeMap<(&str, Severity), u64> = BTreeMap::new();
     for finding in &diagnosis.findings {
-        *of.entry((finding.id, finding.level)).or_default() += 1;
+        *of.entry((finding.id, finding.severity)).or_default() += 1;
     }
-    for ((check, level), count) in of {
-        page.value(&[("check", check), ("level", level.word())], count);
+    for ((check, severity), count) in of {
+        page.value(&[("check", check), ("level", severity.word())], count);
     }
     page.text
 }
@@ -96,7 +96,7 @@ impl Page {
 
     fn members<'a>(
         &mut self,
-        diagnosis: &'a Diagnosis,
+        diagnosis: &'a EtcdDiagnosis,
         figure: impl Fn(&'a Row) -> Option<(Vec<(&'a str, &'a str)>, u64)>,
     ) {
         for row in &diagnosis.rows {

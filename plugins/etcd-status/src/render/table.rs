@@ -5,7 +5,7 @@ use upkeep::{
     output::table,
     ui::{Styles, Ui, escape, human_bytes},
 };
-use upkeep_etcd::{Change, Diagnosis, Facts, Finding, OtherEndpoint, Row, State, Verdict, outage};
+use upkeep_etcd::{Change, EtcdDiagnosis, Facts, Finding, OtherEndpoint, Row, State, Verdict, outage};
 
 use super::narrow::{fits, room, tables};
 
@@ -14,7 +14,7 @@ use super::narrow::{fits, room, tables};
 const OPTIONAL: [&str; 3] = ["REASON", "IN USE", "QUOTA"];
 
 /// Prints the status to stdout.
-pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
+pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &EtcdDiagnosis) {
     let (styles, outage) = (ui.out_styles(), outage::of(facts));
     outage.iter().for_each(|text| ui.warning(&escape(text)));
     let mut findings: Vec<&Finding> = diagnosis.causes_first(facts);
@@ -75,7 +75,7 @@ pub fn show(ui: &Ui, wide: bool, facts: &Facts, diagnosis: &Diagnosis) {
     }
 }
 
-fn unchecked(facts: &Facts, diagnosis: &Diagnosis) -> String {
+fn unchecked(facts: &Facts, diagnosis: &EtcdDiagnosis) -> String {
     let working = diagnosis.rows.iter().filter(|row| row.state.works()).count();
     let parts: Vec<String> = diagnosis
         .unchecked
@@ -108,7 +108,7 @@ pub fn changes(ui: &Ui, changes: &[Change]) {
     }
 }
 
-fn first_line(styles: &Styles, diagnosis: &Diagnosis) -> String {
+fn first_line(styles: &Styles, diagnosis: &EtcdDiagnosis) -> String {
     let word = diagnosis.verdict.to_string();
     let word = match diagnosis.verdict {
         Verdict::Ok => styles.good(&word),

@@ -1,7 +1,7 @@
 //! The current cluster, for `what-if`.
 
 use upkeep_etcd::{
-    Diagnosis, Facts, Id, Row, Sample, State, Verdict, Version,
+    EtcdDiagnosis, Facts, Id, Row, Sample, State, Verdict, Version,
     gate::{MAX_LEARNERS, Progress, Server},
     whatif::{Cluster, Liveness, MemberState},
 };
@@ -28,7 +28,7 @@ pub struct Topology {
 
 impl Topology {
     /// Builds it from a diagnosis.
-    pub fn of(facts: &Facts, diagnosis: &Diagnosis) -> Self {
+    pub fn of(facts: &Facts, diagnosis: &EtcdDiagnosis) -> Self {
         let rows = &diagnosis.rows;
         let leader = rows.iter().find(|row| row.is_leader);
         let versions = rows.iter().filter_map(|row| row.version);

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use upkeep::{Error, Exit, Result, ssh::Host};
-use upkeep_node::health::{Diagnosis, Fault, Link, View, examine};
+use upkeep_node::health::{Fault, Link, NodeDiagnosis, View, examine};
 
 use super::{
     Work,
@@ -15,7 +15,7 @@ use super::{
 const PAUSE: Duration = Duration::from_secs(20);
 
 /// `nodes` are those of the cluster, of which it chooses some for a comparison.
-pub async fn diagnose(work: &Work<'_>, scene: &Scene, nodes: &[Node], view: &View) -> Result<Diagnosis> {
+pub async fn diagnose(work: &Work<'_>, scene: &Scene, nodes: &[Node], view: &View) -> Result<NodeDiagnosis> {
     let host: Host = work.pinned(scene)?;
     // On the node itself, SSH to others would only ask for passwords.
     let chosen = references(scene, nodes).into_iter().filter(|_| !host.is_local());

@@ -13,7 +13,7 @@ use upkeep::{
     ui::{escape, rerun},
 };
 use upkeep_node::{
-    health::{Bootstrap, Diagnosis, Fault, Link, Outlook, Repair, View},
+    health::{Bootstrap, Fault, Link, NodeDiagnosis, Outlook, Repair, View},
     images::Pruning,
 };
 
@@ -25,7 +25,7 @@ use super::{
     },
     facts::{Node, Saved, Scene},
     health::diagnose,
-    report::{Examined, Repaired},
+    report::{Examined, FaultFinding, Repaired},
 };
 
 /// For a request to an API server that can be the broken part.
@@ -148,7 +148,7 @@ impl<'a> Target<'a> {
         let mut since = Instant::now();
         let mut wait = work.run.waiting();
         loop {
-            let diagnosis: Diagnosis = self.diagnose(None).await?;
+            let diagnosis: NodeDiagnosis = self.diagnose(None).await?;
             let is_dry: bool = work.drain.dry_run != DryRun::None;
             match next(&diagnosis, &self.done, since.elapsed()) {
                 // A unit that exits at once needs a moment to show that.
@@ -188,7 +188,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    async fn diagnose(&self, pod_failure: Option<String>) -> Result<Diagnosis> {
+    async fn diagnose(&self, pod_failure: Option<String>) -> Result<NodeDiagnosis> {
         let mut view = View {
             pod_failure,
             pruning: self.pruning.clone(),
@@ -213,14 +213,16 @@ impl<'a> Target<'a> {
     }
 
     fn show(&self, fault: &Fault) {
-        self.record(|node| {
-            node.faults.push(fault.clone());
-            node.works = Some(false);
-        });
+        self.work
+            .report
+            .borrow_mut()
+            .findings
+            .push(FaultFinding::new(fault, &self.scene.name));
+        self.record(|node| node.works = Some(false));
         fault.show(&self.work.ui, &self.scene.name);
     }
 
-    fn show_notes(&self, diagnosis: &Diagnosis) {
+    fn show_notes(&self, diagnosis: &NodeDiagnosis) {
         self.record(|node| node.notes.clone_from(&diagnosis.notes));
         for note in &diagnosis.notes {
             self.work.ui.note(&escape(&format!("node/{}: {note}", self.scene.name)));
@@ -228,7 +230,7 @@ impl<'a> Target<'a> {
     }
 
     /// Shows a fault that stays, and returns the end of the run.
-    fn left(&self, fault: &Fault, hint: &str) -> Error {
+    fn left(&self, fault: &Fault, hint: impl Into<String>) -> Error {
         self.show(fault);
         Error::new(Exit::Incomplete, format!("node/{} is not repaired", self.scene.name)).hint(hint)
     }
@@ -284,7 +286,7 @@ impl<'a> Target<'a> {
         applied.and(work.delete_token(name).await)
     }
 
-    async fn verify(&self, diagnosis: &Diagnosis) -> Result<()> {
+    async fn verify(&self, diagnosis: &NodeDiagnosis) -> Result<()> {
         let (work, name) = (self.work, &self.scene.name);
         self.show_notes(diagnosis);
         self.record(|node| node.works = None);
@@ -317,7 +319,7 @@ impl<'a> Target<'a> {
     }
 
     /// A Ready node can still be unable to run pods.
-    async fn start_pod(&self, diagnosis: &Diagnosis) -> Result<()> {
+    async fn start_pod(&self, diagnosis: &NodeDiagnosis) -> Result<()> {
         let (work, name, pods) = (self.work, &self.scene.name, self.work.node_pods());
         if let Err(why) = pods.check_possible(name).await {
             let text: String = format!("node/{name} is Ready, but no new pod could test it");

@@ -6,10 +6,11 @@ use serde::Serialize;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
+    finding::Finding,
     output::{Format, outcome},
     ui::{Ui, escape, human_bytes, list},
 };
-use upkeep_node::health::Fault;
+use upkeep_node::health::{Fault, Link, Outlook};
 
 use super::{
     decide::{
@@ -30,17 +31,40 @@ pub struct Report {
     nodes: Vec<Row>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub diagnoses: Vec<Examined>,
+    /// The faults that `--repair` has shown, in that order: one can hide the next.
+    pub findings: Vec<FaultFinding>,
     pub warnings: Vec<String>,
     pub backup: Option<String>,
     pub velero_backup: Option<String>,
+}
+
+/// A finding, with the keys that only the diagnosis of a node has.
+#[derive(Serialize)]
+pub struct FaultFinding {
+    #[serde(flatten)]
+    finding: Finding,
+    link: Link,
+    component: &'static str,
+    file: Option<String>,
+    outlook: Outlook,
+}
+
+impl FaultFinding {
+    pub fn new(fault: &Fault, node: &str) -> Self {
+        Self {
+            finding: fault.finding(node),
+            link: fault.link,
+            component: fault.component,
+            file: fault.file.clone(),
+            outlook: fault.outlook,
+        }
+    }
 }
 
 /// A node of `--repair`.
 #[derive(Default, Serialize)]
 pub struct Examined {
     pub name: String,
-    /// In the order in which they were shown: one can hide the next.
-    pub faults: Vec<Fault>,
     pub repairs: Vec<Repaired>,
     /// What is no fault, such as a part that is unread.
     pub notes: Vec<String>,
@@ -172,7 +196,7 @@ impl Report {
             finished.for_each(|row| ui.data(&format!("node/{}", row.name)));
         }
         if format.is_document() {
-            outcome(ui, format, "NodeOperation", Some(self), error)
+            outcome("NodeOperation", Some(self), error).print(ui, format)
         } else {
             Ok(())
         }

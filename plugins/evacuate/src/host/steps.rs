@@ -170,7 +170,7 @@ impl Permitted<'_> {
                 .reworded(|text| format!("cannot release the address {}: {text}", held.address))
                 .hint(match held.keeper {
                     Some(_) => held.hint(),
-                    None => format!("first let another control plane node serve {}", held.address),
+                    None => format!("first let another control plane node serve {}", held.address).into(),
                 })
                 .hint("to continue anyway, add --ignore-preflight-errors=Endpoint")
         })

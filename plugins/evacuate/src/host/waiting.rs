@@ -36,7 +36,7 @@ impl Work<'_> {
         let ended = self.run.wait(&format!("{node} to {goal}"), missing).await;
         ended.map_err(|error| {
             error.hint(format!(
-                "if its machine is on, {} says what fails; otherwise check its console",
+                "if its machine is on, '{}' says what fails; otherwise check its console",
                 repair_command(node)
             ))
         })

@@ -31,7 +31,7 @@ pub async fn orphans(context: &Context<'_>, namespaces: &[&str]) -> Result<Exit>
     found.groups.retain(|name, _| is_wanted(name));
     for finding in &found.unlisted {
         ui.warning(&escape(&finding.evidence));
-        finding.hint.iter().for_each(|hint| ui.hint(hint));
+        ui.hint(&finding.hints.to_string());
     }
     let exit = exit::of_findings(!found.is_empty());
     if render::as_document(ui, options.format, &render::orphans::document(&found, exit))? {

@@ -5,11 +5,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use upkeep::{
-    discovery::Kind,
-    report::{Finding, ObjRef},
-    ui::list,
-};
+use upkeep::{discovery::Kind, finding::Finding, report::ObjRef, ui::list};
 
 use super::{ASK_TO_READ, Cause, CauseKey, Diagnosis, Lookup, NotStarted, State};
 use crate::{

@@ -11,7 +11,10 @@ mod rules;
 #[cfg(test)]
 pub mod testing;
 
-use upkeep::report::{Finding, ObjRef, Severity};
+use upkeep::{
+    finding::{Finding, Severity},
+    report::ObjRef,
+};
 
 pub use self::{
     cause::{

@@ -1,8 +1,8 @@
 //! The state of the target, then the causes with what can be done about each.
 
 use upkeep::{
+    finding::Severity,
     output::Format,
-    report::Severity,
     ui::{Styles, Ui, escape, plural},
 };
 

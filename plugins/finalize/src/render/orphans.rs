@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use upkeep::{
     Exit,
+    finding::Finding,
     output::{Framed, framed},
-    report::{Finding, ObjRef},
+    report::ObjRef,
     ui::{escape, plural},
 };
 

@@ -4,8 +4,8 @@ use k8s_openapi::jiff::Timestamp;
 use serde::Serialize;
 use upkeep::{
     Exit,
+    finding::Finding,
     output::{Framed, framed},
-    report::Finding,
     ui::{Ui, broken, escape, list, plural},
 };
 
@@ -57,8 +57,7 @@ pub fn text(scan: &Scan, now: Timestamp, ui: &Ui) -> String {
         lines.push(format!("... and {}", plural(scan.stuck.len() - ROWS, "more object")));
     }
     for finding in &scan.findings {
-        let hint = finding.hint.as_deref().unwrap_or_default();
-        let text = styles.with_hint(&escape(&finding.evidence), hint);
+        let text = styles.with_hint(&escape(&finding.evidence), &finding.hints.to_string());
         lines.push(if ui.is_stdout_tty() {
             broken(&text, ui.width())
         } else {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use upkeep::{
     Error, Exit, Result,
-    report::Severity,
+    finding::Severity,
     signals::Signals,
     ui::{command, escape, human_duration, rerun},
 };
@@ -179,7 +179,7 @@ impl Run<'_> {
                 .hint(rerun(["--yes"]));
         };
         let error = Error::refused(format!("{}{unchanged}", first.evidence));
-        let error = error.hint(first.hint.clone().unwrap_or_default());
+        let error = error.hint(&first.hints);
         refusals.fold(error, |error, more| error.caused_by(&more.evidence))
     }
 }

@@ -4,7 +4,7 @@ use futures::StreamExt as _;
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
     Error,
-    report::Finding,
+    finding::Finding,
     signals::Signals,
     ui::{Ui, escape},
 };
@@ -162,7 +162,9 @@ impl Run<'_> {
         if let Some(finding) = &left {
             let names = render::names(&finding.subjects);
             context.ui.warning(&format!("{}: {names}", escape(&finding.evidence)));
-            finding.hint.iter().for_each(|hint| context.ui.hint(hint));
+            if !finding.hints.is_empty() {
+                context.ui.hint(&finding.hints.to_string());
+            }
         }
         let is_news = left.is_some() && !has_abandoned;
         (left, is_news)

@@ -2,7 +2,9 @@
 
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
-    report::{Finding, ObjRef},
+    finding::Finding,
+    hint::{Hints, run, say},
+    report::ObjRef,
     ui::{command, command_on},
     webhooks::Backend,
 };
@@ -26,12 +28,10 @@ pub fn unavailable_apis(lookup: &Lookup<'_>) -> Vec<Finding> {
             "the API {}/{} is unavailable, so no namespace can be deleted: {}",
             api.group, api.version, api.reason
         );
-        Finding::warning("apiservice-down", evidence)
-            .about([service])
-            .hint(format!(
-                "restore its backend, or delete the APIService if you no longer need it: '{}'",
-                command_on("kubectl delete", "apiservice", &api.api_service(), None, &[])
-            ))
+        Finding::warning("apiservice-down", evidence).about([service]).hint(run(
+            "restore its backend, or delete the APIService if you no longer need it",
+            command_on("kubectl delete", "apiservice", &api.api_service(), None, &[]),
+        ))
     });
     findings.collect()
 }
@@ -56,9 +56,9 @@ pub fn dead_webhooks(lookup: &Lookup<'_>) -> Vec<Finding> {
             findings.push(
                 Finding::warning("webhook-down", evidence)
                     .about([subject.clone()])
-                    .hint(format!(
-                        "restore its backend, or delete the webhook if you no longer need it: '{}'",
-                        command_on("kubectl edit", &subject.kind, &subject.name, None, &[])
+                    .hint(run(
+                        "restore its backend, or delete the webhook if you no longer need it",
+                        command_on("kubectl edit", &subject.kind, &subject.name, None, &[]),
                     )),
             );
         }
@@ -80,20 +80,22 @@ pub fn left_by_runs(lookup: &Lookup<'_>, items: &[Item<'_>]) -> Vec<Finding> {
             (
                 "neutralised",
                 evidence,
-                who_restores(until.unwrap_or_default(), lookup.facts.now),
+                say(who_restores(until.unwrap_or_default(), lookup.facts.now)),
             )
         } else {
-            let run = annotation(TAINTED)?;
-            let line = match run.strip_prefix("finalize ") {
+            let writer = annotation(TAINTED)?;
+            let line = match writer.strip_prefix("finalize ") {
                 Some(target) => again(target),
                 None => Some(command("kubectl evacuate", [item.name.as_str(), "--uncordon"])),
             };
-            let who = line.map(|line| format!("'{line}'"));
-            let who = who.unwrap_or_else(|| "the run that its annotation names".to_owned());
+            let hint: Hints = match line {
+                Some(line) => run("to remove the taint", line),
+                None => say("the run that its annotation names removes the taint"),
+            };
             let evidence = format!(
                 "{subject} still has the out-of-service taint, which evicts all its pods when the node comes back"
             );
-            ("out-of-service", evidence, format!("{who} removes the taint"))
+            ("out-of-service", evidence, hint)
         };
         Some(Finding::warning(id, evidence).about([subject]).hint(hint))
     });

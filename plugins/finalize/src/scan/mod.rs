@@ -7,7 +7,9 @@ use k8s_openapi::jiff::Timestamp;
 use serde::Serialize;
 use upkeep::{
     discovery::Kind,
-    report::{Finding, ObjRef},
+    finding::Finding,
+    hint::{run, say},
+    report::ObjRef,
     ui::command,
 };
 
@@ -86,18 +88,19 @@ fn unlisted(kind: &Kind, failure: &ApiFailure) -> Finding {
             "objects of {resource} are stored in version {version}, which its definition lacks, so no namespace can be \
              deleted: {message}"
         );
-        let hint = format!(
-            "add version {version} to the definition again, with storage: false; '{}' does that for a stuck namespace",
-            command("kubectl finalize ns NAME --force-up-to=repair", [])
-        );
+        let hint = say(format!(
+            "add version {version} to the definition again, with storage: false"
+        ))
+        .and(run(
+            "for a stuck namespace, this does it",
+            command("kubectl finalize ns NAME --force-up-to=repair", []),
+        ));
         return Finding::warning("version-gone", evidence).hint(hint);
     }
     if is_unreadable(failure) {
         let evidence = format!("the API server cannot read {resource} from etcd: {message}");
-        return Finding {
-            hint: by_hand_in_storage(kind, None, None, message).into_iter().next(),
-            ..Finding::warning("unreadable", evidence)
-        };
+        let step: Option<String> = by_hand_in_storage(kind, None, None, message).into_iter().next();
+        return Finding::warning("unreadable", evidence).hint(step.unwrap_or_default());
     }
     Finding::warning("unseen", format!("cannot list {resource}: {message}"))
 }

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::api::core::v1 as core;
 use upkeep::{
-    report::{Finding, ObjRef},
+    finding::Finding,
+    hint::run,
+    report::ObjRef,
     ui::{command, plural},
 };
 
@@ -103,7 +105,7 @@ fn finding(namespace: &str, subjects: Vec<ObjRef>) -> Finding {
         format!("{objects} in namespace {namespace}, which does not exist"),
     )
     .about(subjects)
-    .hint(format!("'{clean}' deletes them"))
+    .hint(run("to delete them", clean))
 }
 
 /// Queried after everything else was listed, so that the namespaces of new objects are among them.

@@ -325,7 +325,7 @@ fn pods(context: &Context<'_>, node: &str, target: &Target<'_>, mode: Mode, own:
             "delete these pods first: the new ones use the next CNI",
         )),
         Mode::Rescue | Mode::Uninstall | Mode::Reset
-            if attached.iter().any(|one| one.needs_shim) && !has_plugin(local, "loopback") =>
+            if attached.iter().any(|one| one.needs_stand_in) && !has_plugin(local, "loopback") =>
         {
             let folders = list(&local.runtime.plugin_folders, SHOWN);
             Some(Refusal::new(

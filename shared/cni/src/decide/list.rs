@@ -6,7 +6,7 @@ use serde::Serialize;
 use upkeep::ui::command;
 
 use super::{
-    Claim, Doubt, Item,
+    Claim, Item, Lookalike,
     claim::{Context, owned, sandboxes},
 };
 use crate::{
@@ -42,7 +42,7 @@ pub struct Row {
     /// These things. Empty for programs that are no CNI.
     pub claims: Vec<Claim>,
     /// Things that look like its own.
-    pub doubts: Vec<Doubt>,
+    pub lookalikes: Vec<Lookalike>,
     /// Why it is dead, why that is unknown, or why the node cannot be read.
     pub reason: Option<String>,
 }
@@ -116,7 +116,7 @@ fn row(node: &str, cni: &str, state: State) -> Row {
         sandboxes: None,
         counts: BTreeMap::new(),
         claims: Vec::new(),
-        doubts: Vec::new(),
+        lookalikes: Vec::new(),
         reason: None,
     }
 }
@@ -142,8 +142,11 @@ fn of_node(node: &str, local: &Local, cluster: &Cluster, catalogue: &Catalogue) 
             continue;
         }
         let claims: Vec<Claim> = owned.claims.extract_if(.., |claim| claim.cni == name).collect();
-        let doubts: Vec<Doubt> = owned.doubts.extract_if(.., |doubt| doubt.cni == name).collect();
-        let Some((state, reason)) = state(&context, node, entry, &claims, &doubts) else {
+        let lookalikes: Vec<Lookalike> = owned
+            .lookalikes
+            .extract_if(.., |lookalike| lookalike.cni == name)
+            .collect();
+        let Some((state, reason)) = state(&context, node, entry, &claims, &lookalikes) else {
             continue;
         };
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
@@ -155,7 +158,7 @@ fn of_node(node: &str, local: &Local, cluster: &Cluster, catalogue: &Catalogue) 
             sandboxes: sandboxes.as_ref().map(connected),
             counts,
             claims,
-            doubts,
+            lookalikes,
             reason,
             ..row(node, name, state)
         });
@@ -170,7 +173,7 @@ fn state<'a>(
     node: &str,
     entry: &'a Entry,
     claims: &[Claim],
-    doubts: &[Doubt],
+    lookalikes: &[Lookalike],
 ) -> Option<(State, Option<String>)> {
     let agents: Vec<_> = context.agents(entry).collect();
     if agents.iter().any(|agent| agent.ready_on.contains(node)) {
@@ -188,7 +191,7 @@ fn state<'a>(
         });
     }
     if claims.is_empty() {
-        return (!doubts.is_empty()).then_some((State::Foreign, None));
+        return (!lookalikes.is_empty()).then_some((State::Foreign, None));
     }
     // K3s runs Flannel without a DaemonSet.
     if context.is_running(entry) {

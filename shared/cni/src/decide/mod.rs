@@ -77,7 +77,7 @@ pub struct Claim {
 
 /// Something that looks like an item of a CNI, but may belong to another program. It stays.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Doubt {
+pub struct Lookalike {
     /// The CNI whose item it resembles.
     pub cni: String,
     /// What it is: `link calibre0`.

@@ -10,7 +10,7 @@ use super::{
     claim::{Context, config_owners},
     configs::{current, is_local_only},
     gates::Refusal,
-    plan::sandboxes::{has_plugin, old_shim},
+    plan::sandboxes::{has_plugin, old_stand_in},
     removal::{NodePlan, Removal},
 };
 use crate::{
@@ -129,7 +129,7 @@ impl InUse {
         let mut others = local
             .configs
             .iter()
-            .filter(|config| !is_own(config) && old_shim(local) != Some(&config.path));
+            .filter(|config| !is_own(config) && old_stand_in(local) != Some(&config.path));
         let pods = match first.is_some() {
             true => {
                 let running = local.runtime.sandboxes.iter().filter(|sandbox| sandbox.is_ready);

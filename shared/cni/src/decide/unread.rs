@@ -6,7 +6,7 @@ use serde::Serialize;
 use upkeep::ui::list;
 
 use crate::facts::{Cluster, Machine};
-use upkeep::finding::Level;
+use upkeep::finding::Severity;
 
 /// How many nodes a sentence names.
 const NAMED: usize = 5;
@@ -18,14 +18,14 @@ const ROLE: &str = "ask for the ClusterRole kubectl-cni-purge (docs/rbac)";
 const OPTIONAL: [&str; 2] = ["services", "tokenreviews"];
 
 /// Something that could not be read.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, serde::Deserialize)]
 pub struct Unread {
     /// INFO if only a tool is missing on a node, or if the findings are only less exact.
-    pub level: Level,
+    pub severity: Severity,
     /// What, where and why.
     pub evidence: String,
     /// The next command or action. Can be empty.
-    #[serde(skip_serializing_if = "String::is_empty")]
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub hint: String,
 }
 
@@ -33,7 +33,7 @@ impl Unread {
     /// One that only makes the findings less exact, and has no next step.
     pub fn note(evidence: String) -> Self {
         Self {
-            level: Level::Info,
+            severity: Severity::Info,
             evidence,
             hint: String::new(),
         }
@@ -41,7 +41,7 @@ impl Unread {
 
     fn new(evidence: String, hint: impl Into<String>) -> Self {
         Self {
-            level: Level::Warn,
+            severity: Severity::Warning,
             evidence,
             hint: hint.into(),
         }
@@ -79,9 +79,9 @@ pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
     }
     found.extend(parts.into_iter().map(|((what, why), nodes)| Unread {
         // A node is asked for legacy tables only if it has some.
-        level: match lacks_program(why) && !what.contains("tables-legacy") {
-            true => Level::Info,
-            false => Level::Warn,
+        severity: match lacks_program(why) && !what.contains("tables-legacy") {
+            true => Severity::Info,
+            false => Severity::Warning,
         },
         ..Unread::new(
             format!("{}: {what}: {why}", list(&nodes, NAMED)),
@@ -107,9 +107,9 @@ fn unread_objects(cluster: &Cluster) -> Vec<Unread> {
         let is_denied = why.to_ascii_lowercase().contains("forbidden");
         let evidence = format!("cannot read {} from the API server: {why}", list(&objects, NAMED));
         Unread {
-            level: match objects.iter().all(|what| OPTIONAL.contains(what)) {
-                true => Level::Info,
-                false => Level::Warn,
+            severity: match objects.iter().all(|what| OPTIONAL.contains(what)) {
+                true => Severity::Info,
+                false => Severity::Warning,
             },
             ..Unread::new(evidence, if is_denied { ROLE } else { "" })
         }
@@ -144,7 +144,7 @@ mod tests {
     fn sentences(machines: &[Machine], cluster: &Cluster) -> Vec<String> {
         let found = unread(machines, cluster).into_iter();
         found
-            .map(|one| format!("{} {} / {}", one.level.word(), one.evidence, one.hint))
+            .map(|one| format!("{} {} / {}", one.severity.word(), one.evidence, one.hint))
             .collect()
     }
 

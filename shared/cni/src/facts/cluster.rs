@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
+
 /// The objects that matter for CNIs. What could not be read is an error text.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cluster {
     /// Whether the user says that the machines belong to no cluster.
     pub is_absent: bool,
@@ -37,7 +39,7 @@ impl Cluster {
 }
 
 /// A node.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClusterNode {
     /// Its name.
     pub name: String,
@@ -67,7 +69,7 @@ pub fn given_ranges(nodes: &[ClusterNode]) -> impl Iterator<Item = (&ClusterNode
 }
 
 /// A DaemonSet.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Agent {
     /// Its namespace.
     pub namespace: String,
@@ -105,7 +107,7 @@ impl Agent {
 }
 
 /// A pod of an agent that is not Ready.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UnreadyPod {
     /// Its name.
     pub name: String,
@@ -116,7 +118,7 @@ pub struct UnreadyPod {
 }
 
 /// A controller or tool that manages an object.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Owner {
     /// `Helm`, `Argo CD`, `Tigera operator`.
     pub tool: String,
@@ -125,7 +127,7 @@ pub struct Owner {
 }
 
 /// A range of addresses.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AddressRange {
     /// `10.244.0.0/16`.
     pub range: String,
@@ -134,7 +136,7 @@ pub struct AddressRange {
 }
 
 /// Where a range of addresses comes from.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RangeSource {
     /// The IPPool of Calico with this name: addresses of pods.
     IpPool(String),
@@ -157,7 +159,7 @@ pub enum RangeSource {
 }
 
 /// A pod that a kubelet could not start or stop.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PodError {
     /// The node.
     pub node: String,

@@ -1,7 +1,9 @@
 //! Files of a node, and CNI configurations.
 
+use serde::{Deserialize, Serialize};
+
 /// A file or folder.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct File {
     /// Whether it is a folder.
     pub is_folder: bool,
@@ -14,7 +16,7 @@ pub struct File {
 }
 
 /// A file in the folder of CNI configurations.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Config {
     /// `/etc/cni/net.d/10-calico.conflist`.
     pub path: String,
@@ -29,7 +31,7 @@ pub struct Config {
 }
 
 /// A CNI plugin in a configuration.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Plugin {
     /// `type`, which is also the name of its program.
     pub kind: String,

@@ -1,7 +1,9 @@
 //! How CNI plugins log in to the API server.
 
+use serde::{Deserialize, Serialize};
+
 /// The kubeconfig of a CNI plugin without its token, and what the API server answers to the plugin.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Identity {
     /// The CNI in the catalogue: `calico`.
     pub cni: String,
@@ -22,7 +24,7 @@ pub struct Identity {
 }
 
 /// What the API server answers to a CNI plugin.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Login {
     /// There was no answer, or nobody could ask.
     #[default]
@@ -30,7 +32,7 @@ pub enum Login {
     /// It accepts the token. If the plugin needs an object, it returns that as well.
     Works,
     /// The plugin has no token: what is wrong with the file.
-    NoToken(&'static str),
+    NoToken(#[serde(deserialize_with = "upkeep::record::word")] upkeep::record::Word),
     /// It does not accept the token (401). The reason can be empty.
     Invalid(String),
     /// The plugin may not read the object that it needs (403): the message of the server.

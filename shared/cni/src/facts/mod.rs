@@ -15,6 +15,7 @@ mod words;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
 use upkeep::ssh::HostError;
 
 pub use self::{
@@ -30,7 +31,7 @@ pub use self::{
 };
 
 /// A node, and what it returned by SSH.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Machine {
     /// The name of the node.
     pub node: String,
@@ -41,7 +42,7 @@ pub struct Machine {
 }
 
 /// The state of the network, the container runtime and the files of a node.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Local {
     /// Whether root has read it. Other users see no packet filter and no sandboxes.
     pub is_root: bool,

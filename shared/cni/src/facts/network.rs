@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
 use super::Family;
 
 /// A network link, from `ip -j -d addr`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Link {
     /// `cali0123456789a`.
     pub name: String,
@@ -31,7 +33,7 @@ impl Link {
 }
 
 /// A route, from `ip -j -d route show table all`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Route {
     /// `V6` if its destination is an IPv6 address.
     pub is_v6: bool,
@@ -52,7 +54,7 @@ pub struct Route {
 }
 
 /// A rule that selects a routing table, from `ip rule`.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PolicyRule {
     /// The address family.
     pub family: Family,
@@ -65,7 +67,7 @@ pub struct PolicyRule {
 }
 
 /// A BPF program on a link, from `tc filter` and `ip link`.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BpfFilter {
     /// The link, or the folder of the cgroup.
     pub link: String,
@@ -78,7 +80,7 @@ pub struct BpfFilter {
 }
 
 /// A port on which the node receives packets or connections, from `ss -lntup`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Listener {
     /// `tcp` or `udp`.
     pub protocol: String,

@@ -2,10 +2,12 @@
 
 use std::{borrow::Cow, fmt};
 
+use serde::{Deserialize, Serialize};
+
 use super::Words;
 
 /// The two implementations of iptables. A node can use both at the same time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Backend {
     /// `iptables-legacy`.
     Legacy,
@@ -14,7 +16,7 @@ pub enum Backend {
 }
 
 /// An address family.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Family {
     /// IPv4.
     V4,
@@ -23,7 +25,7 @@ pub enum Family {
 }
 
 /// Which table: `iptables-nft filter`.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TableId {
     /// The implementation.
     pub backend: Backend,
@@ -34,7 +36,7 @@ pub struct TableId {
 }
 
 /// A table of iptables.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Table {
     /// Which one.
     pub id: TableId,
@@ -49,7 +51,7 @@ pub struct Table {
 }
 
 /// A rule in a table of iptables that only nft can show.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HiddenRule {
     /// The chain that contains it.
     pub chain: String,
@@ -64,7 +66,7 @@ pub struct HiddenRule {
 }
 
 /// A chain of iptables.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chain {
     /// `FORWARD`, `cali-FORWARD`.
     pub name: String,
@@ -73,7 +75,7 @@ pub struct Chain {
 }
 
 /// A rule of iptables.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rule {
     /// The chain that contains it.
     pub chain: String,
@@ -82,7 +84,7 @@ pub struct Rule {
 }
 
 /// A set of ipset.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IpSet {
     /// `cali40s:...`.
     pub name: String,
@@ -95,7 +97,7 @@ pub struct IpSet {
 }
 
 /// A table of nftables.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct NftTable {
     /// `ip`, `ip6`, `inet`, `arp`, `bridge`, `netdev`.
     pub family: String,

@@ -2,8 +2,10 @@
 
 use std::net::IpAddr;
 
+use serde::{Deserialize, Serialize};
+
 /// What the runtime says about itself, from `crictl info` and `crictl version`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Runtime {
     /// `containerd 1.7.27`. Empty if the runtime does not answer.
     pub version: String,
@@ -28,7 +30,7 @@ pub struct Runtime {
 }
 
 /// A pod sandbox, from `crictl pods`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sandbox {
     /// Its ID.
     pub id: String,
@@ -45,7 +47,7 @@ pub struct Sandbox {
 }
 
 /// A result of a CNI call, from `/var/lib/cni/results`: which network a sandbox was added to.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CachedResult {
     /// `/var/lib/cni/results/k8s-pod-network-ID-eth0`.
     pub path: String,
@@ -64,10 +66,11 @@ pub struct CachedResult {
 }
 
 /// A port of the node that leads to a sandbox.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct HostPort {
     /// `tcp`, `udp` or `sctp`.
-    pub protocol: &'static str,
+    #[serde(deserialize_with = "upkeep::record::word")]
+    pub protocol: upkeep::record::Word,
     /// The port of the node.
     pub port: u16,
     /// An address of the sandbox.
@@ -75,7 +78,7 @@ pub struct HostPort {
 }
 
 /// A running program.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Process {
     /// `calico-node`: the first 15 bytes of its name. With subcommands, a program is in the list a second time:
     /// `calico component felix`.

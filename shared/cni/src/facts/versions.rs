@@ -1,9 +1,11 @@
 //! The programs of CNI plugins, and their versions.
 
+use serde::{Deserialize, Serialize};
+
 use super::{File, Local, Plugin};
 
 /// What a CNI plugin answers to `CNI_COMMAND=VERSION`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PluginVersion {
     /// Why it cannot run.
     pub error: Option<String>,

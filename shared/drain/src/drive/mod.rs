@@ -201,7 +201,7 @@ impl Tasks {
         self.requests.spawn_local(async move {
             for (node, finding) in sandboxes::failing(&run.lists(), pods).await {
                 if run.explained.borrow_mut().insert(node) {
-                    let hint = finding.hint.unwrap_or_default();
+                    let hint = finding.hints.to_string();
                     run.tell(EventKind::Warning(format!("{}; {hint}", finding.evidence)));
                 }
             }

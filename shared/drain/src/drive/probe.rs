@@ -6,7 +6,7 @@ use futures::{
 };
 use k8s_openapi::jiff::Timestamp;
 use kube::Error as KubeError;
-use upkeep::{Error, lock::Claim, report::Finding};
+use upkeep::{Error, finding::Finding, lock::Claim};
 
 use super::{
     cordon::{Cordon, Cordoned},

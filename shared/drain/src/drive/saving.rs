@@ -7,7 +7,7 @@ use std::{cell::RefCell, collections::BTreeMap, path::PathBuf};
 
 use http::Request;
 use k8s_openapi::{
-    api::core::v1::{self as core, Node},
+    api::core::{v1 as core, v1::Node},
     jiff::Timestamp,
 };
 use kube::{Error, ResourceExt as _, api::ListParams};
@@ -16,7 +16,9 @@ use tokio::sync::OnceCell;
 use upkeep::{
     backup::{Backup, restorable},
     client::{Connection, Decoded},
-    report::{Finding, ObjRef},
+    finding::Finding,
+    hint::run,
+    report::ObjRef,
     ui::{command, plural},
 };
 
@@ -181,7 +183,7 @@ impl RunBackup {
             let it = if left.len() == 1 { "it" } else { "them" };
             let text = format!("the backup has {}", plural(left.len(), "deleted object"));
             let finding = Finding::info("saved", text).about(left);
-            findings.push(finding.hint(format!("'{apply}' restores {it}")));
+            findings.push(finding.hint(run(format!("to restore {it}"), &apply)));
         }
         if !leaving.is_empty() {
             let (it, is) = match leaving.len() {
@@ -190,24 +192,22 @@ impl RunBackup {
             };
             let text = format!("the backup has {}", plural(leaving.len(), "Terminating object"));
             let finding = Finding::info("saved-leaving", text).about(leaving);
-            findings.push(finding.hint(format!("once {is} deleted, '{apply}' restores {it}")));
+            findings.push(finding.hint(run(format!("once {is} deleted, to restore {it}"), &apply)));
         }
         let lost: Vec<_> = saved.iter().filter(|(object, _)| object.kind == JOB).collect();
         let (text, hint) = match lost.as_slice() {
             [] => return findings,
             [(_, file)] => (
                 "1 Job fails, because its pods were evicted".to_owned(),
-                format!(
-                    "'{}' starts it again",
-                    command("kubectl replace --force -f", [&*file.to_string_lossy()])
+                run(
+                    "to start it again",
+                    command("kubectl replace --force -f", [&*file.to_string_lossy()]),
                 ),
             ),
             jobs => (
                 format!("{} Jobs fail, because their pods were evicted", jobs.len()),
-                format!(
-                    "'{}' starts one again; the files are {folder}/*-job-*.yaml",
-                    command("kubectl replace --force -f FILE", [])
-                ),
+                run("to start one again", command("kubectl replace --force -f FILE", []))
+                    .and(format!("the files are {folder}/*-job-*.yaml")),
             ),
         };
         let jobs = lost.iter().map(|(job, _)| (*job).clone());

@@ -18,8 +18,8 @@ const FAILURE_MEMORY: i64 = 30_000;
 impl State {
     pub(super) fn move_answered(&mut self, call: RequestId, key: &Key, verb: Verb, budget: Option<Uid>, reply: &Reply) {
         self.in_flight = self.in_flight.saturating_sub(1);
-        if let Some(ledger) = budget.as_deref().and_then(|b| self.ledgers.get_mut(b)) {
-            ledger.take_answer(call, reply, self.now);
+        if let Some(tracked) = budget.as_deref().and_then(|b| self.tracked_budgets.get_mut(b)) {
+            tracked.take_answer(call, reply, self.now);
         }
         // The watch may be faster than the response.
         if self.pods.get(key).is_none() || self.overrules(key, verb, reply) {
@@ -125,7 +125,7 @@ impl State {
             self.watch_budgets();
             self.mark_blocked(key, None, text.clone());
             let asked_again = self.pods.get(key).is_some_and(|e| e.tries > 0);
-            if self.settings.options.on_blocked == OnBlocked::Fail && (asked_again || !self.ledgers.known) {
+            if self.settings.options.on_blocked == OnBlocked::Fail && (asked_again || !self.tracked_budgets.known) {
                 self.hold(key, text);
                 return;
             }
@@ -136,10 +136,10 @@ impl State {
             }
             return;
         };
-        if let Some(ledger) = self.ledgers.get_mut(&uid) {
+        if let Some(tracked) = self.tracked_budgets.get_mut(&uid) {
             // The server knows better than the watch.
-            ledger.budget.allowed = 0;
-            ledger.not_before = ledger.not_before.max(not_before);
+            tracked.budget.allowed = 0;
+            tracked.not_before = tracked.not_before.max(not_before);
         }
         self.set(key, Progress::Planned);
         if not_before > self.now {

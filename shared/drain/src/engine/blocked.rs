@@ -25,31 +25,31 @@ impl State {
     /// A pod waits for its budget: finds out why, and gives up if `--on-blocked` says so.
     pub(super) fn withhold(&mut self, key: &Key, uid: &str) {
         let now = self.now;
-        let Some(ledger) = self.ledgers.get_mut(uid) else {
+        let Some(tracked) = self.tracked_budgets.get_mut(uid) else {
             return;
         };
-        let since = *ledger.shut.since.get_or_insert(now);
-        let in_flight = !ledger.flying.is_empty();
+        let since = *tracked.shut.since.get_or_insert(now);
+        let in_flight = !tracked.flying.is_empty();
         let lately = |at| now.saturating_sub(at) < INSPECT_EVERY;
-        if !ledger.inspected.is_some_and(lately) && !in_flight {
-            ledger.inspected = Some(now);
+        if !tracked.inspected.is_some_and(lately) && !in_flight {
+            tracked.inspected = Some(now);
             self.out.push(Command::Inspect {
-                namespace: ledger.budget.namespace.clone(),
+                namespace: tracked.budget.namespace.clone(),
                 budget: uid.to_owned(),
-                controllers: ledger.reads_controllers,
+                controllers: tracked.reads_controllers,
             });
         }
-        let due = [since.saturating_add(INSPECT_EVERY), ledger.not_before];
-        let due = due.into_iter().chain(ledger.shut.probe_at);
-        let text = blocked_by(&ledger.budget);
+        let due = [since.saturating_add(INSPECT_EVERY), tracked.not_before];
+        let due = due.into_iter().chain(tracked.shut.probe_at);
+        let text = blocked_by(&tracked.budget);
         due.for_each(|at| self.wake_at(at));
         self.mark_blocked(key, Some(uid.to_owned()), text);
-        let Some(ledger) = self.ledgers.get(uid).filter(|_| !in_flight) else {
+        let Some(tracked) = self.tracked_budgets.get(uid).filter(|_| !in_flight) else {
             return;
         };
-        let (budget, recovering) = (&ledger.budget, ledger.recovering());
+        let (budget, recovering) = (&tracked.budget, tracked.recovering());
         let name = &budget.name;
-        let why = match (&ledger.shut.class, self.settings.options.on_blocked) {
+        let why = match (&tracked.shut.class, self.settings.options.on_blocked) {
             (Some(Class::Never { why, .. }), OnBlocked::Patient | OnBlocked::Fail) => {
                 let surge = self.surge_words(key);
                 format!("budget {name} can never allow its eviction: {why}{surge}")
@@ -58,15 +58,15 @@ impl State {
                 format!("budget {name} does not allow its eviction now: {why}")
             }
             (Some(Class::Shut { .. } | Class::Stale), OnBlocked::Fail) if !recovering => {
-                let text = budget.needs_has() + &ledger.shut.obstacle;
+                let text = budget.needs_has() + &tracked.shut.obstacle;
                 format!("budget {name} does not allow its eviction now: it {text}")
             }
             // Between two batches of our own evictions this is normal. Report it only if it lasts.
             (Some(Class::Shut { .. }), _) if recovering && lately(since) => return,
             (Some(class), _) => {
-                let text: String = match ledger.shut.lacks_room && self.without_room.contains(uid) {
+                let text: String = match tracked.shut.lacks_room && self.without_room.contains(uid) {
                     true => format!("it {}; a replacement has no node", budget.needs_has()),
-                    false => sentence(budget, class) + &ledger.shut.obstacle,
+                    false => sentence(budget, class) + &tracked.shut.obstacle,
                 };
                 self.say_blocked(key, Some(uid), &text);
                 self.remind(key, Some(uid), text);
@@ -82,8 +82,8 @@ impl State {
         let budget = uid.and_then(|u| self.budget_reference(u));
         let Some(entry) = self.pods.get_mut(key) else { return };
         let pod = entry.pod.reference();
-        let (since, reminders) = match uid.and_then(|u| self.ledgers.get_mut(u)) {
-            Some(ledger) => (ledger.shut.since, &mut ledger.shut.reminders),
+        let (since, reminders) = match uid.and_then(|u| self.tracked_budgets.get_mut(u)) {
+            Some(tracked) => (tracked.shut.since, &mut tracked.shut.reminders),
             None => (entry.blocked.as_ref().map(|b| b.since), &mut entry.reminders),
         };
         let since = since.unwrap_or(self.now);
@@ -122,7 +122,7 @@ impl State {
     pub(super) fn inspected(&mut self, uid: &str, found: Option<(Vec<Pod>, Option<Workloads>)>) {
         let waits = |entry: &Entry| entry.blocked.as_ref().is_some_and(|b| b.budget.as_deref() == Some(uid));
         let needed = self.pods.all().filter(|(_, e)| waits(e)).count();
-        let Some(ledger) = self.ledgers.get_mut(uid) else {
+        let Some(tracked) = self.tracked_budgets.get_mut(uid) else {
             return;
         };
         let nothing_known = Class::Shut {
@@ -130,31 +130,31 @@ impl State {
             short: Vec::new(),
         };
         let Some((pods, controllers)) = found else {
-            ledger.shut.class = Some(nothing_known);
+            tracked.shut.class = Some(nothing_known);
             return;
         };
-        ledger.shut.lacks_room = pods.iter().any(|pod| pdb::is_unscheduled(pod, &ledger.budget));
-        ledger.shut.obstacle = pdb::obstacle(&ledger.budget, &pods);
+        tracked.shut.lacks_room = pods.iter().any(|pod| pdb::is_unscheduled(pod, &tracked.budget));
+        tracked.shut.obstacle = pdb::obstacle(&tracked.budget, &pods);
         let known = controllers.as_ref();
-        let class = pdb::classify(&ledger.budget, pods.iter(), needed.max(1), ledger.baseline, known);
+        let class = pdb::classify(&tracked.budget, pods.iter(), needed.max(1), tracked.baseline, known);
         // The replicas that the controllers want decide whether it is "never", and show what is missing.
         let is_vague = class == nothing_known || matches!(class, Class::Never { .. });
         if is_vague && known.is_none() {
-            ledger.reads_controllers = true;
+            tracked.reads_controllers = true;
             self.out.push(Command::Inspect {
-                namespace: ledger.budget.namespace.clone(),
+                namespace: tracked.budget.namespace.clone(),
                 budget: uid.to_owned(),
                 controllers: true,
             });
             return;
         }
-        ledger.shut.class = Some(class);
+        tracked.shut.class = Some(class);
     }
 
     /// More than one budget matches the pod: the eviction API rejects it.
     pub(super) fn overlapping(&mut self, key: &Key, budgets: &[Uid]) {
-        let ledgers = budgets.iter().filter_map(|uid| self.ledgers.get(uid));
-        let names: BTreeSet<&str> = ledgers.map(|ledger| ledger.budget.name.as_str()).collect();
+        let tracked_budgets = budgets.iter().filter_map(|uid| self.tracked_budgets.get(uid));
+        let names: BTreeSet<&str> = tracked_budgets.map(|tracked| tracked.budget.name.as_str()).collect();
         let names = names.into_iter().collect::<Vec<_>>().join(" and ");
         let text = format!("more than one budget matches it ({names}), which the eviction API does not support");
         self.mark_blocked(key, None, text.clone());
@@ -173,7 +173,7 @@ impl State {
     pub(super) fn gives_up_overlap(&self, key: &Key) -> bool {
         let known = Some(&self.workloads);
         let managed = self.pods.get(key).is_some_and(|entry| {
-            let mut budgets = self.ledgers.matching(&entry.pod);
+            let mut budgets = self.tracked_budgets.matching(&entry.pod);
             Operator::of_pod(&entry.pod, known).is_some()
                 || budgets.any(|budget| Operator::of_budget(budget, known).is_some())
         });
@@ -191,13 +191,13 @@ impl State {
             .filter_map(|(_, entry)| entry.blocked.as_ref()?.budget.as_ref())
             .collect();
         uids.into_iter()
-            .filter_map(|uid| Some(&self.ledgers.get(uid)?.budget))
+            .filter_map(|uid| Some(&self.tracked_budgets.get(uid)?.budget))
             .collect()
     }
 
     pub(super) fn budget_news(&mut self, budget: &Budget) {
-        let known = self.ledgers.get(&budget.uid);
-        if known.is_none_or(|ledger| !ledger.exists || !ledger.budget.counts_as(budget)) {
+        let known = self.tracked_budgets.get(&budget.uid);
+        if known.is_none_or(|tracked| !tracked.exists || !tracked.budget.counts_as(budget)) {
             self.ask_now(&budget.namespace);
         }
     }
@@ -215,13 +215,13 @@ impl State {
     /// Reports once per state of a budget (or per pod, if no budget is known) what the run waits for.
     pub(super) fn say_blocked(&mut self, key: &Key, uid: Option<&str>, text: &str) {
         // Preflight has just warned about what never resolves itself. This suppresses only the first report.
-        let ledger = uid.and_then(|u| self.ledgers.get(u));
-        let is_final = ledger.is_none_or(|ledger| matches!(ledger.shut.class, Some(Class::Never { .. })));
+        let tracked = uid.and_then(|u| self.tracked_budgets.get(u));
+        let is_final = tracked.is_none_or(|tracked| matches!(tracked.shut.class, Some(Class::Never { .. })));
         let said_before = is_final && self.warned.remove(uid.unwrap_or(&key.uid));
         let Some(entry) = self.pods.get_mut(key) else { return };
         let pod = entry.pod.reference();
-        let told = match uid.and_then(|u| self.ledgers.get_mut(u)) {
-            Some(ledger) => &mut ledger.shut.told,
+        let told = match uid.and_then(|u| self.tracked_budgets.get_mut(u)) {
+            Some(tracked) => &mut tracked.shut.told,
             None => &mut entry.told,
         };
         if told.as_deref() == Some(text) {

@@ -24,7 +24,7 @@ const YOUNG: i64 = 40;
 
 /// A budget, and what this run knows about it.
 #[derive(Debug, Default)]
-pub struct Ledger {
+pub struct TrackedBudget {
     /// As last seen.
     pub budget: Budget,
     /// Evictions without a response yet, and when each was sent.
@@ -70,7 +70,7 @@ pub struct Shut {
     pub told: Option<String>,
 }
 
-impl Ledger {
+impl TrackedBudget {
     /// How many more evictions may be sent. Evictions that sleep on the server do not count, but may be refused once
     /// awake. So the total in flight stays below twice the most that the budget has allowed: one for a budget of one.
     pub fn room(&self) -> usize {
@@ -118,45 +118,45 @@ impl Ledger {
 
 /// All budgets, by UID.
 #[derive(Debug, Default)]
-pub struct Ledgers {
-    by_uid: BTreeMap<Uid, Ledger>,
+pub struct TrackedBudgets {
+    by_uid: BTreeMap<Uid, TrackedBudget>,
     /// False if budgets are not readable: then only the server's responses tell.
     pub known: bool,
     /// Whether changes of budgets are reported.
     pub watched: bool,
 }
 
-impl Ledgers {
+impl TrackedBudgets {
     pub fn new(budgets: Option<Vec<Budget>>, baseline: &BTreeMap<Uid, usize>) -> Self {
-        let mut ledgers = Self {
+        let mut tracked_budgets = Self {
             known: budgets.is_some(),
             ..Self::default()
         };
         for budget in budgets.into_iter().flatten() {
             let before = baseline.get(&budget.uid).copied();
-            ledgers.apply(budget).baseline = before;
+            tracked_budgets.apply(budget).baseline = before;
         }
-        ledgers
+        tracked_budgets
     }
 
-    pub fn apply(&mut self, budget: Budget) -> &mut Ledger {
-        let ledger = self.by_uid.entry(budget.uid.clone()).or_default();
-        ledger.exists = true;
-        if !ledger.budget.counts_as(&budget) {
-            ledger.shut.class = None;
-            ledger.inspected = None;
+    pub fn apply(&mut self, budget: Budget) -> &mut TrackedBudget {
+        let tracked = self.by_uid.entry(budget.uid.clone()).or_default();
+        tracked.exists = true;
+        if !tracked.budget.counts_as(&budget) {
+            tracked.shut.class = None;
+            tracked.inspected = None;
         }
-        ledger.budget = budget;
-        ledger.most = ledger.most.max(ledger.allowed());
-        if ledger.room() > 0 {
-            ledger.shut = Shut::default();
+        tracked.budget = budget;
+        tracked.most = tracked.most.max(tracked.allowed());
+        if tracked.room() > 0 {
+            tracked.shut = Shut::default();
         }
-        ledger
+        tracked
     }
 
     pub fn remove(&mut self, uid: &str) {
-        if let Some(ledger) = self.by_uid.get_mut(uid) {
-            ledger.exists = false;
+        if let Some(tracked) = self.by_uid.get_mut(uid) {
+            tracked.exists = false;
         }
     }
 
@@ -169,18 +169,18 @@ impl Ledgers {
         }
     }
 
-    pub fn get_mut(&mut self, uid: &str) -> Option<&mut Ledger> {
+    pub fn get_mut(&mut self, uid: &str) -> Option<&mut TrackedBudget> {
         self.by_uid.get_mut(uid)
     }
 
-    pub fn get(&self, uid: &str) -> Option<&Ledger> {
+    pub fn get(&self, uid: &str) -> Option<&TrackedBudget> {
         self.by_uid.get(uid)
     }
 
     /// All budgets that match this pod.
     pub fn matching(&self, pod: &Pod) -> impl Iterator<Item = &Budget> {
-        let present = self.by_uid.values().filter(|ledger| ledger.exists);
-        let budgets = present.map(|ledger| &ledger.budget);
+        let present = self.by_uid.values().filter(|tracked| tracked.exists);
+        let budgets = present.map(|tracked| &tracked.budget);
         budgets.filter(move |budget| budget.matches(pod))
     }
 }

@@ -53,7 +53,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use upkeep::ui::human_duration;
 
 use self::{
-    budgets::Ledgers,
+    budgets::TrackedBudgets,
     clock::Jitter,
     ending::Ending,
     event::{Change, Command, Event, EventKind, Millis, Note, Outcome, Reply, RequestId},
@@ -113,7 +113,7 @@ pub struct State {
     started: Millis,
     nodes: Vec<Node>,
     pods: Pods,
-    ledgers: Ledgers,
+    tracked_budgets: TrackedBudgets,
     /// Whether a budget must allow a planned eviction.
     needs_budgets: bool,
     workloads: Workloads,
@@ -167,7 +167,7 @@ impl State {
             now,
             started: now,
             nodes: nodes.collect(),
-            ledgers: Ledgers::new(plan.budgets, &plan.baseline),
+            tracked_budgets: TrackedBudgets::new(plan.budgets, &plan.baseline),
             needs_budgets: plan.needs_budgets,
             workloads: plan.workloads,
             surges: plan.surges.into_iter().map(Surge::new).collect(),
@@ -215,15 +215,15 @@ impl State {
             EventKind::LeftOut { node, pods } => self.left_out(&node, &pods),
             EventKind::Budgets(Change::Listed(budgets)) => {
                 budgets.iter().for_each(|budget| self.budget_news(budget));
-                self.ledgers.replace(budgets);
+                self.tracked_budgets.replace(budgets);
             }
             EventKind::Budgets(Change::Applied(budget)) => {
                 self.budget_news(&budget);
-                self.ledgers.apply(budget);
+                self.tracked_budgets.apply(budget);
             }
             EventKind::Budgets(Change::Gone(budget)) => {
                 self.ask_now(&budget.namespace);
-                self.ledgers.remove(&budget.uid);
+                self.tracked_budgets.remove(&budget.uid);
             }
             EventKind::Node(change) => self.node_changed(change),
             EventKind::Attachments { node, volumes } => self.attachments_seen(&node, volumes),

@@ -26,8 +26,8 @@ impl State {
 
     /// A pod has a budget. A run without such pods does not need to watch budgets.
     pub(super) fn watch_budgets(&mut self) {
-        if self.ledgers.known && !self.ledgers.watched {
-            self.ledgers.watched = true;
+        if self.tracked_budgets.known && !self.tracked_budgets.watched {
+            self.tracked_budgets.watched = true;
             self.out.push(Command::WatchBudgets);
         }
     }

@@ -26,10 +26,10 @@ impl State {
     /// UIDs of the budgets that must allow the eviction of this pod, as far as this run knows. If there is more than
     /// one, the server rejects the eviction (500).
     fn budgets_to_ask(&self, pod: &Pod) -> Vec<Uid> {
-        if self.settings.verb == Verb::Delete || pod.ignores_budgets() || !self.ledgers.known {
+        if self.settings.verb == Verb::Delete || pod.ignores_budgets() || !self.tracked_budgets.known {
             return Vec::new();
         }
-        let budgets: Vec<&Budget> = self.ledgers.matching(pod).collect();
+        let budgets: Vec<&Budget> = self.tracked_budgets.matching(pod).collect();
         match budgets.as_slice() {
             [budget] if !pdb::needs_consent(pod, budget) => Vec::new(),
             budgets => budgets.iter().map(|budget| budget.uid.clone()).collect(),
@@ -127,9 +127,11 @@ impl State {
 
     /// Evicts the pod as soon as this budget allows it.
     fn evict_under(&mut self, key: &Key, budget: &str) {
-        let Some(ledger) = self.ledgers.get(budget) else { return };
-        if ledger.room() > 0 && self.now >= ledger.not_before {
-            match ledger.busy_until(self.now) {
+        let Some(tracked) = self.tracked_budgets.get(budget) else {
+            return;
+        };
+        if tracked.room() > 0 && self.now >= tracked.not_before {
+            match tracked.busy_until(self.now) {
                 Some(until) => self.wake_at(until),
                 None => self.send(key, self.settings.verb, Some(budget.to_owned()), None),
             }
@@ -154,13 +156,13 @@ impl State {
     /// Whether to try one eviction although the budget seems to allow none: the watch may lag, and then nothing would
     /// ever retry.
     fn probe_due(&mut self, budget: &str) -> bool {
-        let Some(ledger) = self.ledgers.get_mut(budget) else {
+        let Some(tracked) = self.tracked_budgets.get_mut(budget) else {
             return false;
         };
-        if !ledger.flying.is_empty() || self.now < ledger.not_before {
+        if !tracked.flying.is_empty() || self.now < tracked.not_before {
             return false;
         }
-        let shut = &mut ledger.shut;
+        let shut = &mut tracked.shut;
         match shut.probe_at {
             Some(at) if at <= self.now => {
                 shut.probe_at = None;
@@ -189,9 +191,9 @@ impl State {
         let repeated = entry.verb.replace(verb) == Some(verb);
         let pod = entry.pod.reference();
         let save = self.settings.rules.to_save(&entry.pod);
-        if let Some(ledger) = budget.as_deref().and_then(|uid| self.ledgers.get_mut(uid)) {
-            ledger.flying.insert(call, self.now);
-            ledger.healthy_before.get_or_insert(ledger.budget.current);
+        if let Some(tracked) = budget.as_deref().and_then(|uid| self.tracked_budgets.get_mut(uid)) {
+            tracked.flying.insert(call, self.now);
+            tracked.healthy_before.get_or_insert(tracked.budget.current);
         }
         // A replacement that tolerates the cordon may appear before the response.
         self.pods.note_moved(key);
@@ -217,8 +219,8 @@ impl State {
         };
         let entry = self.pods.get(key).filter(|e| e.admission != Admission::Denied)?;
         let since = entry.blocked.as_ref()?.since;
-        let ledger = budget.and_then(|b| self.ledgers.get(b));
-        let progress = ledger.and_then(|l| l.accepted_at).unwrap_or(Millis::MIN);
+        let tracked = budget.and_then(|b| self.tracked_budgets.get(b));
+        let progress = tracked.and_then(|l| l.accepted_at).unwrap_or(Millis::MIN);
         let own_grace = self.settings.options.grace.unwrap_or(entry.pod.grace);
         let patient_until = since.max(progress).saturating_add(patience);
         let takes = own_grace.saturating_mul(1_000).saturating_add(CONFIRMATION);
@@ -237,6 +239,6 @@ impl State {
     }
 
     pub(super) fn budget_reference(&self, uid: &str) -> Option<ObjRef> {
-        self.ledgers.get(uid).map(|l| l.budget.reference())
+        self.tracked_budgets.get(uid).map(|l| l.budget.reference())
     }
 }

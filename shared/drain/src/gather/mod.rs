@@ -32,7 +32,8 @@ use kube::api::{Api, ListParams};
 use upkeep::{
     Error, Result,
     client::{Connection, Lost},
-    report::{Finding, ObjRef, Seen},
+    finding::Finding,
+    report::{ObjRef, Seen},
     ui::{command, plural},
 };
 

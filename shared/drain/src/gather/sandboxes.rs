@@ -4,10 +4,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::core::v1::Event;
 use kube::api::ListParams;
-use upkeep::{
-    report::{Finding, ObjRef},
-    sandbox,
-};
+use upkeep::{finding::Finding, report::ObjRef, sandbox};
 
 use super::Lists;
 

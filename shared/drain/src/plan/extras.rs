@@ -6,7 +6,7 @@ use upkeep::{
     Error, Result,
     args::DryRun,
     client::Connection,
-    report::{Finding, Severity},
+    finding::{Finding, Severity},
     ui::Ui,
     velero::VeleroArgs,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use upkeep::report::{Finding, Severity};
+use upkeep::finding::{Finding, Severity};
 
 use super::{
     budgets::When,

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use upkeep::{report::Finding, ui::human_duration};
+use upkeep::{finding::Finding, ui::human_duration};
 
 use super::{budgets::When, preview::PodPlan};
 use crate::rules::options::Options;
@@ -92,7 +92,7 @@ fn longer(pods: &[PodPlan], options: &Options, silent: bool) -> String {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use upkeep::report::{ObjRef, Severity};
+    use upkeep::{finding::Severity, report::ObjRef};
 
     use super::*;
     use crate::rules::{

@@ -7,7 +7,9 @@ use std::{
 
 use upkeep::{
     client::Feature,
-    report::{Finding, ObjRef, Severity},
+    finding::{Finding, Severity},
+    hint::Hints,
+    report::ObjRef,
     ui::{list, plural},
 };
 
@@ -162,7 +164,7 @@ impl Outages {
             let names: String = list(group.iter().map(|(name, _)| name.to_string()), SHOWN);
             let (id, evidence, mut hint) = describe(cause, &names, pods.len());
             if matches!(cause, Cause::NoRoom(_) | Cause::TightRoom(_)) && group.iter().any(|(_, one)| one.may_surge) {
-                hint += "; if an autoscaler can add a node, re-run with --surge";
+                hint = hint.and("if an autoscaler can add a node, re-run with --surge");
             }
             let is_refused: bool =
                 options.on_outage != OnOutage::Ask && group.iter().any(|(name, _)| !options.accepts_outage(name));
@@ -178,7 +180,7 @@ impl Outages {
 }
 
 /// The ID of the finding, its evidence, and the step that avoids the outage.
-fn describe(cause: &Cause, names: &str, pods: usize) -> (&'static str, String, String) {
+fn describe(cause: &Cause, names: &str, pods: usize) -> (&'static str, String, Hints) {
     let (last, fit) = match pods {
         1 => (format!("the last Ready replica of {names}"), "fits"),
         _ => (format!("the last Ready replicas of {names}"), "fit"),
@@ -199,19 +201,19 @@ fn describe(cause: &Cause, names: &str, pods: usize) -> (&'static str, String, S
             format!(
                 "{last} must stop before a replacement can start: the replicas share a volume that only one node can use"
             ),
-            "give each replica its own volume, or use one with the access mode ReadWriteMany".to_owned(),
+            "give each replica its own volume, or use one with the access mode ReadWriteMany".into(),
         ),
         Cause::ReplacementsUnseen => (
             "replacements-unseen",
             format!(
                 "{last} may be on these nodes, and you cannot list the pods of other nodes to wait for a replacement"
             ),
-            "ask for permission to list pods in all namespaces".to_owned(),
+            "ask for permission to list pods in all namespaces".into(),
         ),
         Cause::Denied(text) => (
             "replacement-denied",
             format!("{names} would be left with no pod, because the API server denies a replacement: {text}"),
-            "change the workload or that rule first".to_owned(),
+            "change the workload or that rule first".into(),
         ),
     }
 }

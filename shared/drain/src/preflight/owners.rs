@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use upkeep::report::{Finding, Seen};
+use upkeep::{finding::Finding, report::Seen};
 
 use crate::{
     facts::{Facts, Owner, Pod, Uid},

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{
+    finding::{Finding, Severity},
     lock::is_run_id,
-    report::{Finding, ObjRef, Severity},
+    report::ObjRef,
 };
 
 use super::{
@@ -258,9 +259,10 @@ fn grouped(judged: &[(&Pod, PodVerdict)], off: impl Fn(&Pod) -> bool) -> Vec<Fin
         }
     }
     let findings = groups.into_iter();
-    let findings = findings.map(|(r, pods)| Finding {
-        hint: r.hint(),
-        ..Finding::new(r.id, r.severity, r.heading()).about(pods)
+    let findings = findings.map(|(r, pods)| {
+        Finding::new(r.id, r.severity, r.heading())
+            .about(pods)
+            .hint(r.hint().unwrap_or_default())
     });
     findings.collect()
 }

@@ -7,7 +7,7 @@ use std::{
 };
 
 use serde_json::{Value, json};
-use upkeep::report::{Seen, Severity};
+use upkeep::{finding::Severity, report::Seen};
 
 use super::{capacity::Fit, plan::plan, preview::preview};
 use crate::{

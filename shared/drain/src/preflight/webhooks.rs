@@ -1,6 +1,9 @@
 //! Admission webhooks that intercept evictions. They may deny or change them; without a backend they block all of them.
 
-use upkeep::report::{Finding, Seen, Severity};
+use upkeep::{
+    finding::{Finding, Severity},
+    report::Seen,
+};
 
 use crate::facts::{Facts, Pod, Review, Webhook};
 

@@ -4,8 +4,9 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use upkeep::{
     Exit, Result,
+    finding::Finding,
     output::{self, Format},
-    report::{Finding, ObjRef},
+    report::ObjRef,
     ui::Ui,
 };
 

@@ -7,10 +7,7 @@ pub mod moves;
 pub mod preview;
 pub mod report;
 
-use upkeep::{
-    report::{Finding, ObjRef},
-    ui::list,
-};
+use upkeep::{finding::Finding, report::ObjRef, ui::list};
 
 /// `ns/name`, or the name alone for cluster-scoped objects.
 pub fn short(object: &ObjRef) -> String {

@@ -1,7 +1,7 @@
 //! The preview: what will happen to each pod, then budgets and findings.
 
 use upkeep::{
-    report::{Finding, Severity},
+    finding::{Finding, Severity},
     ui::{Styles, Ui, escape, human_duration, plural},
 };
 
@@ -112,8 +112,8 @@ pub fn findings<'a>(ui: &Ui, findings: impl IntoIterator<Item = &'a Finding>) {
             _ => finding.severity,
         };
         ui.paragraph(&ui.styles().labelled(severity, &escape(&sentence(finding))));
-        if let Some(hint) = &finding.hint {
-            ui.hint(hint);
+        if !finding.hints.is_empty() {
+            ui.hint(&finding.hints.to_string());
         }
     }
 }

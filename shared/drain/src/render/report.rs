@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use upkeep::{
-    report::Finding,
+    finding::Finding,
     ui::{Ui, command, escape, plural},
 };
 

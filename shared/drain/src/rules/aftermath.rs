@@ -2,7 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::{report::Finding, ui::command_on};
+use upkeep::{
+    finding::Finding,
+    hint::{Hints, run},
+    ui::command_on,
+};
 
 use crate::facts::{Budget, Owner, Pod, Uid, Workload, WorkloadName, Workloads};
 
@@ -19,7 +23,7 @@ pub struct Aftermath {
 /// Why a workload lacks a Ready pod, and where to read more.
 struct Reason {
     text: String,
-    hint: String,
+    hint: Hints,
 }
 
 impl Reason {
@@ -44,16 +48,16 @@ impl Reason {
     }
 }
 
-fn describe(kind: &str, name: &str, namespace: &str) -> String {
-    format!(
-        "'{}' shows more",
+fn describe(kind: &str, name: &str, namespace: &str) -> Hints {
+    run(
+        "to see more",
         command_on(
             "kubectl describe",
             &kind.to_ascii_lowercase(),
             name,
             Some(namespace),
-            &[]
-        )
+            &[],
+        ),
     )
 }
 

@@ -9,7 +9,10 @@ mod tests;
 use std::collections::BTreeSet;
 
 use k8s_openapi::jiff::Timestamp;
-use upkeep::report::{ObjRef, Seen, Severity};
+use upkeep::{
+    finding::Severity,
+    report::{ObjRef, Seen},
+};
 
 use super::{
     jobs::{Losses, may_finish},
@@ -126,7 +129,7 @@ impl Reason {
         let Self { text, flag, .. } = self;
         match self.severity {
             Severity::Refusal => format!("cannot delete {text} (use {flag} to override)"),
-            Severity::Warning => format!("deleting {text}"),
+            Severity::Warning | Severity::Critical => format!("deleting {text}"),
             Severity::Info => (*text).to_owned(),
         }
     }

@@ -12,7 +12,11 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::api::batch::v1::PodFailurePolicyRule;
-use upkeep::report::{Finding, ObjRef, Severity};
+use upkeep::{
+    finding::{Finding, Severity},
+    hint::say,
+    report::ObjRef,
+};
 
 use super::{named, options::Verb};
 use crate::facts::{Job, Owner, Pod, Uid};
@@ -175,12 +179,11 @@ pub fn findings(planned: &[&Pod], losses: &Losses, forced: bool) -> Vec<Finding>
     let mut findings: Vec<Finding> = findings.collect();
     // One hint for all of them.
     if let Some(last) = findings.last_mut() {
-        last.hint = Some(if forced {
-            "evacuate saves each Job first, so that you can start it again".into()
+        last.hints = say(if forced {
+            "evacuate saves each Job first, so that you can start it again"
         } else {
             "re-run with --wait-jobs (without a duration) to let them finish first; --force saves each Job first, so \
              that you can start it again"
-                .into()
         });
     }
     findings

@@ -89,11 +89,11 @@ pub fn on_targets(facts: &Facts) -> Vec<&Pod> {
 }
 
 /// Id and evidence of every finding.
-pub fn told(findings: &[upkeep::report::Finding]) -> Vec<(&'static str, &str)> {
+pub fn told(findings: &[upkeep::finding::Finding]) -> Vec<(&'static str, &str)> {
     findings.iter().map(|f| (f.id, f.evidence.as_str())).collect()
 }
 
 /// Names of a finding's subjects.
-pub fn names(finding: &upkeep::report::Finding) -> Vec<&str> {
+pub fn names(finding: &upkeep::finding::Finding) -> Vec<&str> {
     finding.subjects.iter().map(|s| s.name.as_str()).collect()
 }

@@ -1,17 +1,17 @@
-//! How much of each kubeadm node a look examines.
+//! How much of each kubeadm node an observation examines.
 
 use upkeep_node::health::{Depth, View};
 
 use super::ssh::Nodes;
 use crate::{
-    decide::{Diagnosis, Row, decide, host},
+    decide::{EtcdDiagnosis, Row, decide, host},
     facts::Facts,
 };
 
 /// How deeply the nodes are diagnosed.
 #[derive(Clone, Copy)]
 pub enum Examination<'a> {
-    /// Nothing: the nodes keep the diagnoses of this earlier look.
+    /// Nothing: the nodes keep the diagnoses of this earlier observation.
     Kept(&'a Facts),
     /// Only the units of systemd.
     Units,
@@ -34,7 +34,7 @@ impl Examination<'_> {
             ..View::default()
         };
         if matches!(self, Self::ProofsOr(_)) {
-            let diagnosis: Diagnosis = decide(facts);
+            let diagnosis: EtcdDiagnosis = decide(facts);
             if diagnosis.margin.has_quorum() || facts.lacks_etcd() {
                 (view.depth, view.other_servers) = (Depth::Proofs, unread_servers(facts, &diagnosis));
             }
@@ -54,7 +54,7 @@ fn keep(earlier: &Facts, facts: &mut Facts) {
 }
 
 /// The addresses of the nodes that root has not read, and whose members work.
-fn unread_servers(facts: &Facts, diagnosis: &Diagnosis) -> Vec<String> {
+fn unread_servers(facts: &Facts, diagnosis: &EtcdDiagnosis) -> Vec<String> {
     let working = || diagnosis.rows.iter().filter(|row| row.votes && row.state.works());
     let is_at = |row: &Row, address: &String| {
         let mut hosts = row.member.peer_urls.iter().filter_map(|url| host(url));

@@ -12,7 +12,7 @@ use upkeep::{
 use crate::{
     Id,
     client::{Client, Fault, Reply, Request},
-    decide::{Diagnosis, Row, State, decide},
+    decide::{EtcdDiagnosis, Row, State, decide},
     facts::{Facts, Pod},
     gather::{Clients, kubernetes::exec},
 };
@@ -61,15 +61,16 @@ async fn in_pod((api, pod): &(Api<KubePod>, Pod), request: &Request, limit: Dura
     request.reply(&output.map_err(|_| Fault::Timeout)??)
 }
 
-pub struct Look {
+/// One reading of all members and their nodes, with its diagnosis and its connections.
+pub struct Observation {
     pub facts: Facts,
-    pub diagnosis: Diagnosis,
+    pub diagnosis: EtcdDiagnosis,
     pub links: BTreeMap<Id, Link>,
     /// The nodes that root has read.
     pub hosts: BTreeMap<String, Host>,
 }
 
-impl Look {
+impl Observation {
     pub(super) fn new(facts: Facts, clients: Clients) -> Self {
         Self {
             diagnosis: decide(&facts),

@@ -24,7 +24,7 @@ use upkeep::{
 use self::{files::Files, ssh::Nodes};
 use crate::{
     client::{Client, Handshakes, Login},
-    decide::{Diagnosis, decide, remove_forged, reveal_alarms},
+    decide::{EtcdDiagnosis, decide, remove_forged, reveal_alarms},
     facts::{Credentials, Facts, Via},
     gather::{
         Clients, Collector, Endpoint, Limits, MAX_ENDPOINTS,
@@ -37,7 +37,7 @@ use crate::{
 
 pub use self::{
     examination::Examination,
-    link::{Link, Look},
+    link::{Link, Observation},
 };
 
 /// Where etcdctl connects to without `--endpoints`.
@@ -150,45 +150,47 @@ impl Access {
     }
 
     /// Queries all members and runs the checks.
-    pub async fn diagnose(&self) -> (Facts, Diagnosis) {
+    pub async fn diagnose(&self) -> (Facts, EtcdDiagnosis) {
         self.diagnose_with(Examination::Units).await
     }
 
     /// As [`Access::diagnose`], with a chosen depth for the nodes.
-    pub async fn diagnose_with(&self, examination: Examination<'_>) -> (Facts, Diagnosis) {
+    pub async fn diagnose_with(&self, examination: Examination<'_>) -> (Facts, EtcdDiagnosis) {
         let (facts, _) = self.facts(self.collector.clone(), examination).await;
         let diagnosis = decide(&facts);
         (facts, diagnosis)
     }
 
     /// The same for an operation, with the ways to members and nodes.
-    pub(crate) async fn look(&self) -> Look {
+    pub(crate) async fn observe(&self) -> Observation {
         self.look_with(Examination::Units).await
     }
 
-    pub(crate) async fn look_with(&self, examination: Examination<'_>) -> Look {
+    pub(crate) async fn look_with(&self, examination: Examination<'_>) -> Observation {
         let collector = Collector {
             for_operation: true,
             ..self.collector.clone()
         };
         let (facts, clients) = self.facts(collector, examination).await;
-        let mut look = Look::new(facts, clients);
+        let mut observation = Observation::new(facts, clients);
         match &self.source {
-            Source::Kubernetes(connection) => look.add_pods(&Api::namespaced(connection.client.clone(), NAMESPACE)),
-            Source::Ssh(nodes) => look.add_hosts(&nodes.hosts),
+            Source::Kubernetes(connection) => {
+                observation.add_pods(&Api::namespaced(connection.client.clone(), NAMESPACE))
+            }
+            Source::Ssh(nodes) => observation.add_hosts(&nodes.hosts),
             // The operation can remove the only member of `--endpoints`.
             Source::Endpoints(endpoints) => {
-                let rows = look
+                let rows = observation
                     .diagnosis
                     .rows
                     .iter()
-                    .filter(|row| look.links.contains_key(&row.member.id));
+                    .filter(|row| observation.links.contains_key(&row.member.id));
                 endpoints
                     .borrow_mut()
                     .extend(rows.filter_map(|row| parse(row.member.client_urls.first()?, true).ok()));
             }
         }
-        look
+        observation
     }
 
     pub(crate) fn connection(&self) -> Option<&Connection> {

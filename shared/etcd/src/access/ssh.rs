@@ -22,7 +22,7 @@ use crate::{
     facts::{AccessError, Facts, Kubernetes, LastLook, MAX_NODES, Machine, Pod, Sample},
     gather::{
         Clients, Collector, NO_CERTIFICATE, Target, kubernetes,
-        machines::{Reached, health, look},
+        machines::{Reached, health, observe},
         parse,
     },
     options::Options,
@@ -171,7 +171,7 @@ cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF 
 
     async fn read(&self, mut collector: Collector) -> (Facts, Clients) {
         let began = Timestamp::now();
-        let (kubernetes, mut nodes) = futures::join!(self.kubernetes(began), self.look(&self.named));
+        let (kubernetes, mut nodes) = futures::join!(self.kubernetes(began), self.observe(&self.named));
         let mut facts = Facts::default();
         let mut others = match kubernetes {
             Ok(kubernetes) => {
@@ -195,7 +195,7 @@ cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF 
         let mut known: BTreeSet<String> = self.named.values().cloned().collect();
         others.retain(|node, address| !self.named.contains_key(node) && known.insert(address.clone()));
         let unread = split_rest(&mut others);
-        nodes.extend(self.look(&others).await);
+        nodes.extend(self.observe(&others).await);
         let nodes: Vec<Arc<Reached>> = nodes
             .into_iter()
             .map(|node| Arc::new(self.identified(node, &facts)))
@@ -276,17 +276,17 @@ cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF 
     }
 
     /// Reads these nodes at the same time. One that does not respond ends with its own time limit.
-    async fn look(&self, nodes: &BTreeMap<String, String>) -> Vec<Reached> {
+    async fn observe(&self, nodes: &BTreeMap<String, String>) -> Vec<Reached> {
         join_all(nodes.iter().map(|(node, address)| self.look_at(node, address))).await
     }
 
     async fn look_at(&self, node: &str, address: &str) -> Reached {
-        let first: Reached = look(self.hosts.host(node, address), self.limit).await;
+        let first: Reached = observe(self.hosts.host(node, address), self.limit).await;
         let is_late: bool = matches!(first.machine.local, Err(HostError::TimedOut(_)));
         if !is_late || !self.is_patient.get() || self.silent.borrow().contains(node) {
             return first;
         }
-        let second: Reached = look(self.hosts.host(node, address), self.limit * SECOND_LOGIN).await;
+        let second: Reached = observe(self.hosts.host(node, address), self.limit * SECOND_LOGIN).await;
         if second.machine.local.is_err() {
             self.silent.borrow_mut().insert(node.to_owned());
         }

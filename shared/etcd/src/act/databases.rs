@@ -34,7 +34,7 @@ impl Runner<'_> {
     /// An error of etcd can name a database that is sound, so only a check of all its pages rejects one.
     async fn open(&self, cluster: &Cluster, node: &Node) -> Option<Result<Database, String>> {
         let path: String = format!("{}/db", node.local.snap());
-        let found: Result<Database, String> = database::read(self.look.hosts.get(&node.name)?, &path).await;
+        let found: Result<Database, String> = database::read(self.observation.hosts.get(&node.name)?, &path).await;
         if found.is_err() || node.local.is_running || !node.local.has_crashed() {
             return Some(found);
         }

@@ -19,7 +19,7 @@ use upkeep::{
 
 use super::node;
 use crate::{
-    access::{Link, Look},
+    access::{Link, Observation},
     client::{Fault, Request},
     decide::State,
 };
@@ -79,11 +79,11 @@ fn unusable(fault: Fault) -> Error {
 }
 
 impl Entries {
-    pub fn of(look: &Look) -> Self {
-        let healthy = look.voters().filter(|(row, _)| row.state == State::Healthy);
+    pub fn of(observation: &Observation) -> Self {
+        let healthy = observation.voters().filter(|(row, _)| row.state == State::Healthy);
         Self {
             voters: healthy.map(|(_, link)| link.clone()).collect(),
-            hosts: look.hosts.values().cloned().collect(),
+            hosts: observation.hosts.values().cloned().collect(),
         }
     }
 

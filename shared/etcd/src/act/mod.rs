@@ -1,4 +1,4 @@
-//! Runs operations: look, plan, confirm, lock, one step, and again.
+//! Runs operations: observe, plan, confirm, lock, one step, and again.
 
 mod databases;
 mod lock;

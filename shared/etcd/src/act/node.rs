@@ -16,7 +16,7 @@ use upkeep::{
 use super::snapshot::Progress;
 use crate::{
     Member, StoredMember,
-    access::Look,
+    access::Observation,
     decide::host,
     facts::control_plane::{API_SERVER, CA},
     plan::{Cluster, Issued, Node, Task},
@@ -58,11 +58,11 @@ pub struct Target<'a> {
 }
 
 impl<'a> Target<'a> {
-    pub fn of(look: &'a Look, cluster: &'a Cluster, name: &str, limit: Duration) -> Result<Self> {
+    pub fn of(observation: &'a Observation, cluster: &'a Cluster, name: &str, limit: Duration) -> Result<Self> {
         let find = || {
             let node = cluster.nodes.iter().find(|node| node.name == name)?;
             Some(Self {
-                host: look.hosts.get(name)?,
+                host: observation.hosts.get(name)?,
                 node,
                 manifest: node.manifest().map_or("", |manifest| &manifest.path),
                 limit,

@@ -1,4 +1,7 @@
-//! A wait between two whole looks. It reads as little as it can, because each reading slows a control plane that starts.
+//! Waits for one step of a plan.
+//!
+//! An observation reads all members and nodes, which slows a control plane that is starting. So a wait only polls the
+//! components of the one node that it waits for, and the runner observes everything again afterwards.
 
 use std::time::{Duration, Instant};
 
@@ -12,14 +15,14 @@ use crate::{
     plan::{Action, Goal, Operation, Step, plan},
 };
 
-/// A poll sees no other failure and no cause, so a whole look follows at least so often.
+/// A poll sees neither other failures nor causes, so an observation follows after this time at the latest.
 const INTERVAL: Duration = Duration::from_secs(15);
-/// Each pause is so much longer than the one before, up to the longest.
+/// A [`Wait`] pauses for a fixed time, and handles signals. Each poll adds so much more to that, up to [`LONGEST`].
 const GROWTH: Duration = Duration::from_millis(250);
 const LONGEST: Duration = Duration::from_millis(1_500);
 
 impl Runner<'_> {
-    /// Directly after a repair, a whole look would only show that the node starts. So the planned wait comes first.
+    /// Directly after a repair, a whole observation would only show that the node starts. So the planned wait comes first.
     pub(super) async fn await_effect(&mut self, wait: &mut Wait<'_>, goal: &Goal) -> Result<()> {
         let is_polled = |step: &&Step| matches!(step.action, Action::Wait { links: Some(_), .. });
         match self.plan.steps.first().filter(is_polled).cloned() {
@@ -30,7 +33,7 @@ impl Runner<'_> {
         }
     }
 
-    /// Returns when the condition of a waiting step holds, or a whole look is due.
+    /// Returns when the condition of a waiting step holds, or a whole observation is due.
     pub(super) async fn await_step(&mut self, wait: &mut Wait<'_>, goal: &Goal, step: &Step) -> Result<()> {
         let fault: Option<Fault> = self
             .local(&step.member)
@@ -67,15 +70,21 @@ impl Runner<'_> {
     }
 
     fn local(&self, node: &str) -> Option<&Local> {
-        let machine = self.look.facts.machines.iter().find(|machine| machine.node == node)?;
+        let machine = self
+            .observation
+            .facts
+            .machines
+            .iter()
+            .find(|machine| machine.node == node)?;
         machine.local.as_ref().ok()
     }
 
+    /// `None`: the step waits for members of etcd, or its node could not be read.
     fn watch(&self, step: &Step) -> Option<Watch> {
         let Action::Wait { links: Some(links), .. } = &step.action else {
             return None;
         };
-        let (host, local) = (self.look.hosts.get(&step.member)?, self.local(&step.member)?);
+        let (host, local) = (self.observation.hosts.get(&step.member)?, self.local(&step.member)?);
         let view = View {
             depth: Depth::Proofs,
             ..View::default()
@@ -89,7 +98,7 @@ impl Runner<'_> {
         if !matches!(self.operation, Operation::Restore { .. }) {
             return false;
         }
-        self.look = self.access.look().await;
+        self.observation = self.access.observe().await;
         plan(goal, &self.cluster(), &self.history).is_ok_and(|plan| plan.steps.first() == Some(step))
     }
 }

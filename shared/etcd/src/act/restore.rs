@@ -24,7 +24,7 @@ const LIMIT: Duration = Duration::from_secs(70);
 
 impl Runner<'_> {
     pub(super) fn target<'a>(&'a self, cluster: &'a Cluster, node: &str) -> Result<Target<'a>> {
-        Target::of(&self.look, cluster, node, self.run.step_timeout.0)
+        Target::of(&self.observation, cluster, node, self.run.step_timeout.0)
     }
 
     pub(super) async fn source(&mut self, cluster: &Cluster) -> Result<Source> {
@@ -84,7 +84,7 @@ impl Runner<'_> {
         permit.step().await?;
         let restarts = nodes.iter().map(async |node| {
             let host = self.access.host(node)?;
-            let local = machines::look(host.clone(), LIMIT).await.machine.local.ok()?;
+            let local = machines::observe(host.clone(), LIMIT).await.machine.local.ok()?;
             let view = View {
                 depth: Depth::Units,
                 ..View::default()

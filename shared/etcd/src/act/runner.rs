@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     Id,
-    access::{Access, Examination, Link, Look},
+    access::{Access, Examination, Link, Observation},
     facts::{Databases, Spares},
     options::Consent,
     plan::{Action, Cluster, Goal, History, Issued, Operation, Plan, Source, Step, Task, await_unread, plan},
@@ -39,7 +39,7 @@ pub(super) struct Runner<'a> {
     /// Nothing if the caller has shown a preview and asked.
     pub consent: Option<&'a Consent>,
     pub ui: &'a Ui,
-    pub look: Look,
+    pub observation: Observation,
     pub plan: Plan,
     pub history: History,
     pub confirmed: Vec<Step>,
@@ -73,7 +73,7 @@ pub async fn operate_within(permit: Permit<'_>, access: &Access, operation: &Ope
 
 /// The lock that all operations take, for other work on the control plane.
 pub async fn control_plane_lock(access: &Access) -> impl Lock + use<> {
-    Entries::of(&access.look().await)
+    Entries::of(&access.observe().await)
 }
 
 impl<'a> Runner<'a> {
@@ -91,7 +91,7 @@ impl<'a> Runner<'a> {
             run,
             consent,
             ui,
-            look: access.look_with(examination(operation, Duration::ZERO)).await,
+            observation: access.look_with(examination(operation, Duration::ZERO)).await,
             plan: Plan::default(),
             history: History::default(),
             confirmed: Vec::new(),
@@ -114,8 +114,8 @@ impl<'a> Runner<'a> {
             clients: self.clients.clone(),
             databases: self.databases.clone(),
             spares: self.spares.clone(),
-            sends_snapshots: matches!(self.look.source(), Some((_, Link::Client(..)))),
-            ..Cluster::of(&self.look.facts, &self.look.diagnosis)
+            sends_snapshots: matches!(self.observation.source(), Some((_, Link::Client(..)))),
+            ..Cluster::of(&self.observation.facts, &self.observation.diagnosis)
         }
     }
 
@@ -124,18 +124,18 @@ impl<'a> Runner<'a> {
         self.run.listen().await;
         if matches!(self.operation, Operation::Remove(_) | Operation::Replace(..))
             && self.consent.is_some()
-            && self.look.facts.is_stacked()
+            && self.observation.facts.is_stacked()
         {
             self.clients = Clients::read(
                 self.access.connection(),
-                &Vec::from_iter(self.look.hosts.values().cloned()),
+                &Vec::from_iter(self.observation.hosts.values().cloned()),
             )
             .await;
         }
         self.read_databases().await;
         let cluster = self.cluster();
         // This also shows whether the user may change etcd.
-        let notes = match self.look.voter(None).filter(|_| cluster.has_list) {
+        let notes = match self.observation.voter(None).filter(|_| cluster.has_list) {
             Some(link) => Store::Etcd(link).list().await?,
             None => Vec::new(),
         };
@@ -165,17 +165,17 @@ impl<'a> Runner<'a> {
         };
         if self.plan.steps.is_empty() && self.consent.is_some() {
             // A run that was killed at its end has left entries.
-            Entries::of(&self.look).release(permit).await;
+            Entries::of(&self.observation).release(permit).await;
         } else {
-            permit.lock(Entries::of(&self.look)).await?;
-            if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.look.voter(None))
+            permit.lock(Entries::of(&self.observation)).await?;
+            if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.observation.voter(None))
                 && !notes.contains(note)
             {
                 Store::Etcd(link).add(permit, note).await?;
             }
             self.drive(permit, &goal, looked).await?;
         }
-        if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.look.voter(None)) {
+        if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.observation.voter(None)) {
             Store::Etcd(link).delete(permit, note).await;
         }
         self.verify().await
@@ -206,7 +206,7 @@ impl<'a> Runner<'a> {
                     self.with_broken_links(error)
                 })?;
             } else if let Some(question) = self.preview() {
-                // The answer can take long, so another look follows.
+                // The answer can take long, so another observation follows.
                 wait = permit.waiting();
                 self.run.begin([question]).await?;
             } else if let Err(error) = self.try_step(permit, &step).await? {
@@ -216,7 +216,7 @@ impl<'a> Runner<'a> {
                 if !matches!(step.action, Action::TestWrite | Action::OnNode(Task::Finish)) {
                     began = Instant::now();
                 }
-                // The next look explains a wait that has ended in vain.
+                // The next observation explains a wait that has ended in vain.
                 let _ = self.await_effect(&mut wait, goal).await;
             }
         }
@@ -225,20 +225,20 @@ impl<'a> Runner<'a> {
     /// It always reads etcd and the files of the nodes again.
     async fn next_step(&mut self, goal: &Goal, is_diagnosed: bool) -> Result<Option<Step>> {
         let examination: Examination<'_> = match self.history.steps.last() {
-            None if is_diagnosed => Examination::Kept(&self.look.facts),
+            None if is_diagnosed => Examination::Kept(&self.observation.facts),
             // It has changed no node, and was the last step.
             Some(step) if step.action == Action::TestWrite && self.plan.steps.is_empty() => {
-                Examination::Kept(&self.look.facts)
+                Examination::Kept(&self.observation.facts)
             }
             _ => examination(self.operation, self.history.elapsed),
         };
-        self.look = self.access.look_with(examination).await;
+        self.observation = self.access.look_with(examination).await;
         self.note_working();
         let planned: Result<Plan> = plan(goal, &self.cluster(), &self.history);
         // The steps of a node that is unread now are missing, not done.
         if matches!(self.operation, Operation::Recover { .. })
             && !planned.as_ref().is_ok_and(|plan| !plan.steps.is_empty())
-            && let Some(wait) = await_unread(&self.look.facts.machines, &self.confirmed, self.history.elapsed)?
+            && let Some(wait) = await_unread(&self.observation.facts.machines, &self.confirmed, self.history.elapsed)?
         {
             return Ok(Some(wait));
         }
@@ -248,7 +248,7 @@ impl<'a> Runner<'a> {
                 "the risk of a step has grown since the preview: {}",
                 render::planned(step)
             ))
-            .caused_by(render::verdict(&self.look.diagnosis))
+            .caused_by(render::verdict(&self.observation.diagnosis))
             .hint("before you continue, see the new risk with --dry-run=client")),
             None => Ok(self.plan.steps.first().cloned()),
         }
@@ -269,7 +269,7 @@ impl<'a> Runner<'a> {
                 render::planned(step)
             )));
         }
-        match permit.lock(Entries::of(&self.look)).await {
+        match permit.lock(Entries::of(&self.observation)).await {
             Err(error) if error.exit() != Exit::Refused => return Ok(Err(error)),
             held => held?,
         }
@@ -282,7 +282,7 @@ impl<'a> Runner<'a> {
         let mut made: Step = step.clone();
         let result = match &mut made.action {
             Action::OnNode(Task::Issue(all)) => self.issue(permit, &step.member, all).await,
-            _ => steps::run(permit, step, &self.look, &self.cluster(), self.ui).await,
+            _ => steps::run(permit, step, &self.observation, &self.cluster(), self.ui).await,
         };
         drop(live);
         if result.is_err() && steps::is_repeated(step) {
@@ -290,7 +290,7 @@ impl<'a> Runner<'a> {
         }
         result?;
         if let Some(row) = self
-            .look
+            .observation
             .diagnosis
             .rows
             .iter()
@@ -333,7 +333,7 @@ impl<'a> Runner<'a> {
         self.confirmed.extend(self.plan.steps.iter().cloned());
         self.report.warnings.extend(self.plan.warnings.iter().cloned());
         let consent: &Consent = self.consent?;
-        render::preview(self.ui, &self.look.diagnosis, &self.plan);
+        render::preview(self.ui, &self.observation.diagnosis, &self.plan);
         Some(question(consent, self.operation.name(), name))
     }
 
@@ -342,7 +342,7 @@ impl<'a> Runner<'a> {
         (report.operation, report.dry_run, report.notes) = (self.operation.name(), dry_run.name(), self.plan.notes);
         report.add_steps(&self.history.steps, true);
         report.add_steps(&self.plan.steps, false);
-        report.set_status(&self.look.diagnosis);
+        report.set_status(&self.observation.diagnosis);
         report.error = result.err();
         report
     }

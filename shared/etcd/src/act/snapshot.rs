@@ -47,17 +47,17 @@ pub async fn save(
         return Err(Error::usage(format!("cannot save a snapshot as {:?}", path.display()))
             .hint("name a regular file in a folder that exists"));
     }
-    let look = access.look().await;
-    let cluster = Cluster::of(&look.facts, &look.diagnosis);
+    let observation = access.observe().await;
+    let cluster = Cluster::of(&observation.facts, &observation.diagnosis);
     let source = match from.filter(|_| !cluster.members.is_empty()) {
         Some(name) => {
             let id = cluster.find(name)?.id();
-            let source = look
+            let source = observation
                 .diagnosis
                 .rows
                 .iter()
                 .find(|row| row.member.id == id && row.votes)
-                .zip(look.links.get(&id));
+                .zip(observation.links.get(&id));
             Some(source.ok_or_else(|| {
                 Error::failed(format!("{name} does not answer, or is a learner"))
                     .hint("without --from, the best member is used")
@@ -67,7 +67,7 @@ pub async fn save(
             cluster
                 .check_one_cluster()
                 .map_err(|error| error.hint("to save one of them, name only its member in --endpoints"))?;
-            look.source()
+            observation.source()
         }
     };
     let (row, link) = source.ok_or_else(|| cluster.no_access())?;

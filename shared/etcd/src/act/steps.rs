@@ -12,7 +12,7 @@ use upkeep::{
 use super::{node, usage};
 use crate::{
     Id,
-    access::{Link, Look},
+    access::{Link, Observation},
     client::Request,
     decide::{State, own_command},
     plan::{Action, Cluster, Step},
@@ -32,7 +32,7 @@ fn busy(step: &Step) -> Option<Id> {
 }
 
 /// Whether a step is tried again. etcd refuses member changes until its connections are 5 s old, and after a timeout
-/// only the next look shows the result.
+/// only the next observation shows the result.
 pub fn is_repeated(step: &Step) -> bool {
     match step.action {
         Action::Remove(_) | Action::AddLearner(_) | Action::Promote(_) | Action::Update(..) | Action::TestWrite => true,
@@ -47,7 +47,7 @@ pub fn is_repeated(step: &Step) -> bool {
     }
 }
 
-pub async fn run(permit: Permit<'_>, step: &Step, look: &Look, cluster: &Cluster, ui: &Ui) -> Result<()> {
+pub async fn run(permit: Permit<'_>, step: &Step, observation: &Observation, cluster: &Cluster, ui: &Ui) -> Result<()> {
     permit.step().await?;
     let (wait, _) = permit.step_timeout;
     let failed = || Error::failed(format!("this step has failed: {}", planned(step)));
@@ -61,22 +61,28 @@ pub async fn run(permit: Permit<'_>, step: &Step, look: &Look, cluster: &Cluster
         }
         _ => Ok(()),
     };
-    let to_cluster = async |request: Request| send(look.voter(busy(step)), request, LIMIT).await;
+    let to_cluster = async |request: Request| send(observation.voter(busy(step)), request, LIMIT).await;
     match &step.action {
-        Action::MoveLeader { from, to } => send(look.links.get(from), Request::MoveLeader(*to), LIMIT).await,
+        Action::MoveLeader { from, to } => send(observation.links.get(from), Request::MoveLeader(*to), LIMIT).await,
         Action::Remove(id) => to_cluster(Request::Remove(*id)).await,
         Action::AddLearner(url) => to_cluster(Request::AddLearner(url.clone())).await,
         Action::Promote(id) => to_cluster(Request::Promote(*id)).await,
         Action::Update(id, url) => to_cluster(Request::Update(*id, url.clone())).await,
-        Action::Defragment { id, .. } => send(look.links.get(id), Request::Defragment, wait).await,
+        Action::Defragment { id, .. } => send(observation.links.get(id), Request::Defragment, wait).await,
         // Each member frees its space alone, and answers only then, even if the revision is compacted already.
         Action::Compact(revision) => {
-            let healthy = look.diagnosis.rows.iter().filter(|row| row.state == State::Healthy);
-            try_join_all(healthy.map(|row| send(look.links.get(&row.member.id), Request::Compact(*revision), wait)))
-                .await
-                .map(drop)
+            let healthy = observation
+                .diagnosis
+                .rows
+                .iter()
+                .filter(|row| row.state == State::Healthy);
+            try_join_all(
+                healthy.map(|row| send(observation.links.get(&row.member.id), Request::Compact(*revision), wait)),
+            )
+            .await
+            .map(drop)
         }
-        Action::SaveSnapshot => match look.source() {
+        Action::SaveSnapshot => match observation.source() {
             Some((_, Link::Client(_, client))) => super::snapshot::back_up(client, ui).await,
             _ => Err(cluster.no_access()),
         },
@@ -95,7 +101,7 @@ pub async fn run(permit: Permit<'_>, step: &Step, look: &Look, cluster: &Cluster
                 Exit::Incomplete,
                 format!("live data fill the database of {}, so the alarm {alarm}", step.member),
             );
-            for resource in usage::read(look, ui).await?.resources.iter().take(3) {
+            for resource in usage::read(observation, ui).await?.resources.iter().take(3) {
                 error = error.caused_by(format!(
                     "{}: {} in {}",
                     resource.name,
@@ -109,7 +115,7 @@ pub async fn run(permit: Permit<'_>, step: &Step, look: &Look, cluster: &Cluster
         }
         Action::Wait { .. } => Ok(()),
         Action::OnNode(task) => {
-            node::Target::of(look, cluster, &step.member, wait)?
+            node::Target::of(observation, cluster, &step.member, wait)?
                 .run(permit, task, ui)
                 .await
         }

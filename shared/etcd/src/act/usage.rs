@@ -5,7 +5,7 @@ use std::{cmp::Reverse, collections::BTreeMap, time::Duration};
 use upkeep::{Error, Result, ui::Ui};
 
 use crate::{
-    access::{Access, Look},
+    access::{Access, Observation},
     facts::{Resource, Usage},
     plan::Cluster,
 };
@@ -21,12 +21,12 @@ const MOST_RESOURCES: usize = 10_000;
 /// # Errors
 /// No member can be read.
 pub async fn usage(access: &Access, ui: &Ui) -> Result<Usage> {
-    read(&access.look().await, ui).await
+    read(&access.observe().await, ui).await
 }
 
-pub(super) async fn read(look: &Look, ui: &Ui) -> Result<Usage> {
-    let cluster = Cluster::of(&look.facts, &look.diagnosis);
-    let (row, link) = look.source().ok_or_else(|| cluster.no_access())?;
+pub(super) async fn read(observation: &Observation, ui: &Ui) -> Result<Usage> {
+    let cluster = Cluster::of(&observation.facts, &observation.diagnosis);
+    let (row, link) = observation.source().ok_or_else(|| cluster.no_access())?;
     let (member, live) = (row.member.title(), ui.live());
     let mut sums: BTreeMap<String, (u64, u64)> = BTreeMap::new();
     // An argument of etcdctl cannot contain the byte 0. So each page begins with the last key of the one before.

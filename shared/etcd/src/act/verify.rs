@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use upkeep::{
     Error, Exit, Result,
     error::status,
+    hint::as_root,
     ssh::Host,
     ui::{command, escape, given_flags, list},
 };
@@ -14,7 +15,7 @@ use super::runner::Runner;
 use crate::{
     Id,
     access::Examination,
-    decide::{Level, outage},
+    decide::{Severity, outage},
     facts::Layout,
     plan::Operation,
     report as render,
@@ -40,11 +41,13 @@ impl Runner<'_> {
         let mut wait = self.run.waiting();
         self.note_working();
         loop {
-            (self.look.facts, self.look.diagnosis) =
-                self.access.diagnose_with(Examination::Kept(&self.look.facts)).await;
+            (self.observation.facts, self.observation.diagnosis) = self
+                .access
+                .diagnose_with(Examination::Kept(&self.observation.facts))
+                .await;
             if !self.note_working()
                 || wait
-                    .pause("for all members to answer", &self.look.diagnosis.summary())
+                    .pause("for all members to answer", &self.observation.diagnosis.summary())
                     .await
                     .is_err()
             {
@@ -62,11 +65,11 @@ impl Runner<'_> {
         if self.operation.compares_data() {
             self.compare_data().await;
         }
-        let diagnosis = &self.look.diagnosis;
+        let diagnosis = &self.observation.diagnosis;
         let has_failed = self.operation.leaves_problems(diagnosis, &self.cluster());
         self.plan
             .notes
-            .extend(self.operation.unchecked(&self.look.facts, diagnosis));
+            .extend(self.operation.unchecked(&self.observation.facts, diagnosis));
         let is_idle: bool = !self.run.has_begun() && !has_failed && rest.causes().is_empty();
         // The kubeconfig of the user can be the one thing that is broken.
         if is_idle && !self.operation.is_recovery() {
@@ -75,7 +78,7 @@ impl Runner<'_> {
         self.ui.data(&render::verdict(diagnosis));
         let has_hints: bool = (self.operation.is_recovery() || has_failed) && self.show_findings();
         self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));
-        if has_failed && !self.look.facts.lacks_etcd() {
+        if has_failed && !self.observation.facts.lacks_etcd() {
             let error: Error = rest.reworded(|_| "etcd has problems that this command does not repair".to_owned());
             Err(if has_hints {
                 error.hint("follow the hints above")
@@ -117,24 +120,31 @@ impl Runner<'_> {
     /// Returns whether one has a hint.
     pub(super) fn show_findings(&self) -> bool {
         // The member inside of a server that restarts comes and goes, so the warnings are its effects.
-        let mut locals = self.look.facts.machines.iter().flat_map(|machine| &machine.local);
+        let mut locals = self
+            .observation
+            .facts
+            .machines
+            .iter()
+            .flat_map(|machine| &machine.local);
         let has_cause: bool = self.operation.is_recovery() && locals.any(|local| local.is_broken_server());
-        let hidden: Level = if has_cause { Level::Warn } else { Level::Info };
+        let hidden: Severity = if has_cause { Severity::Warning } else { Severity::Info };
         let findings = self
-            .look
+            .observation
             .diagnosis
-            .causes_first(&self.look.facts)
+            .causes_first(&self.observation.facts)
             .into_iter()
             // The error of the run has the broken links.
-            .filter(|finding| finding.level > hidden && finding.id != "N1")
+            .filter(|finding| finding.severity > hidden && finding.id != "N1")
             .filter(|finding| {
-                self.look.facts.kubernetes.is_some() || !self.operation.is_recovery() || !outage::can_wait(finding)
+                self.observation.facts.kubernetes.is_some()
+                    || !self.operation.is_recovery()
+                    || !outage::can_wait(finding)
             });
         let findings = Vec::from_iter(findings);
         for finding in &findings {
             self.ui.paragraph(&self.ui.styles().finding(finding, 8));
         }
-        findings.iter().any(|finding| finding.hint.is_some())
+        findings.iter().any(|finding| !finding.hints.is_empty())
     }
 
     /// Adds the first broken link of each node.
@@ -164,7 +174,7 @@ impl Runner<'_> {
     async fn verify_access(&mut self) -> Result<()> {
         let cluster = self.cluster();
         let names: Vec<&String> = cluster.control_plane().map(|node| &node.name).collect();
-        let Some(host) = names.first().and_then(|name| self.look.hosts.get(*name)) else {
+        let Some(host) = names.first().and_then(|name| self.observation.hosts.get(*name)) else {
             if cluster.layout == Layout::Kubeadm {
                 self.ui
                     .note("only etcd was checked: --sudo also checks the rest of the control plane");
@@ -193,7 +203,7 @@ impl Runner<'_> {
         let unread: Vec<&String> = cluster
             .addresses
             .keys()
-            .filter(|name| !self.look.hosts.contains_key(*name))
+            .filter(|name| !self.observation.hosts.contains_key(*name))
             .collect();
         let rest: Result<()> = match unread.is_empty() {
             true => Ok(()),
@@ -212,7 +222,8 @@ impl Runner<'_> {
             .map_or(ADMIN, |bundle| bundle.admin_kubeconfig);
         let Some(connection) = self.access.reconnect(self.ui).await else {
             self.ui.note(&format!(
-                "you have no kubeconfig; on these nodes, as root: 'export KUBECONFIG={admin}'"
+                "you have no kubeconfig; {}",
+                as_root("on these nodes", format!("export KUBECONFIG={admin}"))
             ));
             return rest;
         };

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use upkeep::{
+    hint::{Hints, as_root, on_node, on_nodes, run, say},
     installer::{Job, KUBESPRAY},
     ui::{command, quoted},
 };
-use upkeep_node::health::methods::{on_node, on_nodes};
 
 use super::{Row, host};
 use crate::facts::{Facts, Layout};
@@ -72,76 +72,81 @@ impl Owner {
     }
 
     /// How to change the members.
-    pub fn hint(&self, node: Option<&str>) -> String {
+    pub fn hint(&self, node: Option<&str>) -> Hints {
         match self {
-            Self::Distribution(program) => format!(
-                "to remove a member for good: '{}'; to add one, run '{program} server --server=URL --token=TOKEN' on its node",
-                command("kubectl delete", [format!("node/{}", node.unwrap_or("NODE")).as_str()])
-            ),
+            Self::Distribution(program) => run(
+                "to remove a member for good",
+                command("kubectl delete", [format!("node/{}", node.unwrap_or("NODE")).as_str()]),
+            )
+            .and(as_root(
+                "to add one, on its node",
+                format!("{program} server --server=URL --token=TOKEN"),
+            )),
             Self::ClusterApi(machines) => {
                 let machine = machines.iter().find(|(name, _)| Some(name.as_str()) == node);
                 let (namespace, name) =
                     machine.map_or(("NAMESPACE", "MACHINE"), |(_, (namespace, name))| (namespace, name));
-                format!(
-                    "to replace a member, run in the management cluster: 'kubectl delete {} -n {}'; to change their number, scale the KubeadmControlPlane",
-                    quoted(&format!("machine/{name}")),
-                    quoted(namespace)
+                run(
+                    "to replace a member, run in the management cluster",
+                    format!(
+                        "kubectl delete {} -n {}",
+                        quoted(&format!("machine/{name}")),
+                        quoted(namespace)
+                    ),
                 )
+                .and("to change their number, scale the KubeadmControlPlane")
             }
-            Self::Talos => {
-                "to remove a member: 'talosctl etcd remove-member ID'; a new control plane node joins by itself"
-                    .to_owned()
-            }
-            Self::Operator(name) => format!("change the number of replicas in the settings of {name}"),
+            Self::Talos => run("to remove a member", "talosctl etcd remove-member ID")
+                .and("a new control plane node joins by itself"),
+            Self::Operator(name) => say(format!("change the number of replicas in the settings of {name}")),
         }
     }
 }
 
 /// How to get new certificates.
-pub fn certificates(layout: Layout) -> String {
+pub fn certificates(layout: Layout) -> Hints {
     match layout.distribution() {
-        Some(bundle) => format!("on that node, as root: '{}'", bundle.renewal(Some("etcd"))),
+        Some(bundle) => as_root("on that node", bundle.renewal(Some("etcd"))),
         None => {
             let hint: &str = "issue a new certificate with the tool that installed etcd";
-            by_playbook(layout, Job::RenewEtcd).map_or_else(|| hint.to_owned(), |how| format!("{hint}; {how}"))
+            by_playbook(layout, Job::RenewEtcd).map_or_else(|| say(hint), |how| say(hint).and(how))
         }
     }
 }
 
 /// The same if the nodes are known.
-pub fn certificates_on(layout: Layout, nodes: &BTreeSet<&str>) -> String {
+pub fn certificates_on(layout: Layout, nodes: &BTreeSet<&str>) -> Hints {
     let Some(bundle) = layout.distribution() else {
         return certificates(layout);
     };
     let names: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
-    let order: &str = if names.len() > 1 { "one after another, " } else { "" };
-    format!(
-        "{order}{}",
-        on_nodes(&on_node("", &bundle.renewal(Some("etcd"))), "", &names)
-    )
+    let order: &str = if names.len() > 1 { "one after another" } else { "" };
+    on_nodes(&names, bundle.renewal(Some("etcd"))).prefixed(order)
 }
 
 /// Most units of etcd come from Kubespray. The hint names it, so that other users can ignore it.
-fn by_playbook(layout: Layout, job: Job) -> Option<String> {
+fn by_playbook(layout: Layout, job: Job) -> Option<Hints> {
     KUBESPRAY.hint(&[job], "").filter(|_| layout == Layout::Systemd)
 }
 
 /// How to find out why a member does not work. It changes nothing.
-pub fn logs(layout: Layout) -> String {
+pub fn logs(layout: Layout) -> Hints {
     match layout.installer() {
-        Some(installer) => format!(
-            "keep its data; on that node, as root: 'journalctl -u {} -n 50' shows the log, and {} has the settings",
-            installer.unit, installer.settings
-        ),
-        None => "keep its data, and read the log of etcd on that node".to_owned(),
+        Some(installer) => say("keep its data")
+            .and(as_root(
+                "for its log, on that node",
+                format!("journalctl -u {} -n 50", installer.unit),
+            ))
+            .and(format!("{} has the settings", installer.settings)),
+        None => say("keep its data, and read the log of etcd on that node"),
     }
 }
 
 /// How to start a member.
-pub fn start(layout: Layout, node: &str) -> String {
+pub fn start(layout: Layout, node: &str) -> Hints {
     match layout.installer() {
-        Some(installer) => format!("on node {node}, as root: 'systemctl start {}'", installer.unit),
-        None => format!("start etcd on {node}"),
+        Some(installer) => on_node(node, format!("systemctl start {}", installer.unit)),
+        None => say(format!("start etcd on {node}")),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Diagnosis, Finding, Level, Row};
+use super::{EtcdDiagnosis, Finding, Row, Severity};
 use crate::Id;
 
 /// One change.
@@ -15,7 +15,7 @@ pub struct Change {
 }
 
 /// All changes, the verdict first. Sizes, indexes and lags always change and are left out.
-pub fn changes(before: &Diagnosis, now: &Diagnosis) -> Vec<Change> {
+pub fn changes(before: &EtcdDiagnosis, now: &EtcdDiagnosis) -> Vec<Change> {
     let mut found = Vec::new();
     let mut add = |text: String, is_worse: bool| found.push(Change { text, is_worse });
     if (before.verdict, before.margin) != (now.verdict, now.margin) {
@@ -68,7 +68,7 @@ pub fn changes(before: &Diagnosis, now: &Diagnosis) -> Vec<Change> {
             false,
         );
     }
-    let leader = |diagnosis: &Diagnosis| {
+    let leader = |diagnosis: &EtcdDiagnosis| {
         diagnosis
             .rows
             .iter()
@@ -85,22 +85,23 @@ pub fn changes(before: &Diagnosis, now: &Diagnosis) -> Vec<Change> {
     let ids = |findings: &[Finding]| {
         findings
             .iter()
-            .filter(|finding| finding.level > Level::Info)
-            .map(|finding| (finding.id, finding.level))
+            .filter(|finding| finding.severity > Severity::Info)
+            .map(|finding| (finding.id, finding.severity))
             .collect::<BTreeSet<_>>()
     };
     let (old, new) = (ids(&before.findings), ids(&now.findings));
-    let is_new = |finding: &&Finding| finding.level > Level::Info && !old.contains(&(finding.id, finding.level));
+    let is_new =
+        |finding: &&Finding| finding.severity > Severity::Info && !old.contains(&(finding.id, finding.severity));
     for finding in now.findings.iter().filter(is_new) {
         add(
-            format!("{} {}  {}", finding.level.word(), finding.id, finding.evidence),
+            format!("{} {}  {}", finding.severity.word(), finding.id, finding.evidence),
             true,
         );
     }
     // Without a quorum, many checks cannot find what they found before.
     if now.verdict >= before.verdict {
-        for (id, level) in old.difference(&new) {
-            add(format!("{} {id} is resolved", level.word()), false);
+        for (id, severity) in old.difference(&new) {
+            add(format!("{} {id} is resolved", severity.word()), false);
         }
     }
     found

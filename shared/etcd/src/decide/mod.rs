@@ -20,7 +20,7 @@ use self::rows::Rows;
 pub use self::{
     changes::{Change, changes},
     checks::ROLE,
-    finding::{Finding, Level},
+    finding::{Finding, Severity},
     forged::remove_forged,
     next::{own_command, rejoin_command, ssh_command},
     platform::without_etcd,
@@ -32,7 +32,7 @@ use crate::{Id, facts::Facts, quorum::Margin};
 
 /// The health of etcd.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Diagnosis {
+pub struct EtcdDiagnosis {
     /// The verdict of the first line.
     pub verdict: Verdict,
     /// Voters, quorum and healthy voters.
@@ -51,7 +51,7 @@ pub struct Diagnosis {
     pub unchecked: Vec<Unchecked>,
 }
 
-impl Diagnosis {
+impl EtcdDiagnosis {
     /// Whether several clusters answer.
     pub fn is_disputed(&self) -> bool {
         is_disputed(self.verdict, &self.rows, &self.other_endpoints)
@@ -59,7 +59,11 @@ impl Diagnosis {
 
     /// Whether the exit code is 1.
     pub fn is_bad(&self) -> bool {
-        self.verdict != Verdict::Ok || self.findings.iter().any(|finding| finding.level >= Level::Warn)
+        self.verdict != Verdict::Ok
+            || self
+                .findings
+                .iter()
+                .any(|finding| finding.severity >= Severity::Warning)
     }
 
     /// `3/3 (need 2), can lose 1`.
@@ -102,21 +106,21 @@ impl Diagnosis {
         let mut findings: Vec<&Finding> = self.findings.iter().filter(|one| !self.is_said_by_l1(one)).collect();
         let mut locals = facts.machines.iter().flat_map(|machine| &machine.local);
         if locals.any(|local| local.control_plane.fault().is_some()) {
-            findings.sort_by_key(|finding| finding.level == Level::Info || !["N1", "L1"].contains(&finding.id));
+            findings.sort_by_key(|finding| finding.severity == Severity::Info || !["N1", "L1"].contains(&finding.id));
         }
         findings
     }
 
     /// A stray manifest of etcd is both the broken link of a node, and the reason why its member does not run.
     fn is_said_by_l1(&self, link: &Finding) -> bool {
-        let ("N1", [node]) = (link.id, link.nodes.as_slice()) else {
+        let ("N1", Some(node)) = (link.id, link.nodes().next()) else {
             return false;
         };
-        let is_of_node = |other: &&Finding| other.id == "L1" && other.evidence.contains(&format!("on node {node},"));
+        let is_of_node = |other: &&Finding| other.id == "L1" && other.is_on(node);
         self.findings
             .iter()
             .filter(is_of_node)
-            .any(|other| other.hint == link.hint)
+            .any(|other| other.hints == link.hints)
     }
 
     /// Keeps the findings of some checks. The verdict stays.
@@ -129,15 +133,15 @@ impl Diagnosis {
 }
 
 /// Decides the verdict, the state of each member and the findings.
-pub fn decide(facts: &Facts) -> Diagnosis {
+pub fn decide(facts: &Facts) -> EtcdDiagnosis {
     let names = names::Names::of(facts);
     let clusters = clusters::clusters(facts, &names);
     let rows = Rows::of(facts, &clusters, &names);
     let verdict = verdict::verdict(facts, &clusters, &rows);
     let mut findings = checks::all(facts, &clusters, &rows, verdict);
     // Stable: within a level, findings keep the order of the checks.
-    findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
-    Diagnosis {
+    findings.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    EtcdDiagnosis {
         verdict,
         margin: rows.margin(),
         unchecked: unchecked::all(facts, &rows.members),

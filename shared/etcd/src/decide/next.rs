@@ -5,7 +5,7 @@ use upkeep::{
     ui::{command, given_flags},
 };
 
-use super::{Diagnosis, Finding, Level, Verdict, advice::Owner};
+use super::{EtcdDiagnosis, Finding, Severity, Verdict, advice::Owner};
 use crate::{
     facts::{Facts, Layout},
     metrics::Alarm,
@@ -51,10 +51,10 @@ pub fn rejoin_command(node: &str) -> String {
     )
 }
 
-impl Diagnosis {
+impl EtcdDiagnosis {
     /// The command that helps against the worst findings, if there is one.
     pub fn next(&self, facts: &Facts) -> Option<String> {
-        let is_note = |finding: &&Finding| finding.id == "N1" && finding.level == Level::Info;
+        let is_note = |finding: &&Finding| finding.id == "N1" && finding.severity == Severity::Info;
         let problems = || self.findings.iter().filter(|finding| !is_note(finding));
         let has = |ids: &[&str]| problems().any(|finding| ids.contains(&finding.id));
         let has_alarm = |alarm: Alarm| self.alarms.iter().any(|(_, active)| *active == alarm);

@@ -2,7 +2,7 @@
 
 use upkeep_node::health::Link;
 
-use super::{Finding, Level};
+use super::{Finding, Severity};
 use crate::facts::Facts;
 
 /// The checks of versions, of the number of voters, and of settings for later.
@@ -31,6 +31,7 @@ pub fn of(facts: &Facts) -> Option<String> {
 /// Whether a screen in an outage leaves it out.
 pub fn can_wait(finding: &Finding) -> bool {
     // A bug that can happen now can be the cause.
-    let can_be_cause: bool = finding.level == Level::Crit || (finding.id, finding.level) == ("V2", Level::Warn);
+    let can_be_cause: bool =
+        finding.severity == Severity::Critical || (finding.id, finding.severity) == ("V2", Severity::Warning);
     ADVICE.contains(&finding.id) && !can_be_cause
 }

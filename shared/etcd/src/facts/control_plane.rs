@@ -6,7 +6,7 @@ use upkeep::{
     installer::{KUBEADM, KUBERNETES, certificates_folder},
     tls::Shown,
 };
-use upkeep_node::health::{Diagnosis, Fault, Kind, Link, Serving};
+use upkeep_node::health::{Fault, Kind, Link, NodeDiagnosis, Serving};
 
 use super::{Local, MANIFESTS, Manifest, flag};
 
@@ -71,7 +71,7 @@ pub struct ControlPlane {
     pub written: BTreeMap<&'static str, i64>,
     /// Paths without links. Only those that could name the same certificate are read.
     pub real_paths: BTreeMap<String, String>,
-    pub health: Diagnosis,
+    pub health: NodeDiagnosis,
     /// Why `health` is empty, if its reading has failed.
     pub unexamined: Option<String>,
     pub now: i64,

@@ -29,7 +29,7 @@ done"#
 ));
 
 /// Connects to a node, and looks for these tools.
-pub async fn look(
+pub async fn observe(
     hosts: &Hosts,
     node: &KubeNode,
     ssh_hosts: &[(String, String)],

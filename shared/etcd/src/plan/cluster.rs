@@ -9,7 +9,7 @@ use upkeep_node::health::Link;
 use super::refusal;
 use crate::{
     Id, Member, Version, advisories,
-    decide::{Diagnosis, Level, Row, State, Verdict, advice::Owner, host, own_command, without_etcd},
+    decide::{EtcdDiagnosis, Row, Severity, State, Verdict, advice::Owner, host, own_command, without_etcd},
     facts::{Databases, Facts, Layout, Local, MANIFESTS, Manifest, Spares, flag},
     metrics::Alarm,
     quorum::Margin,
@@ -94,7 +94,7 @@ pub struct Node {
 }
 
 impl Cluster {
-    pub fn of(facts: &Facts, diagnosis: &Diagnosis) -> Self {
+    pub fn of(facts: &Facts, diagnosis: &EtcdDiagnosis) -> Self {
         let machines = || facts.machines.iter();
         let nodes = machines().filter_map(|machine| {
             let local = machine.local.clone().ok().filter(|local| local.is_root)?;
@@ -148,13 +148,13 @@ impl Cluster {
             causes: diagnosis
                 .causes_first(facts)
                 .into_iter()
-                .filter(|finding| finding.level > Level::Info && ["N1", "L1", "M12", "C5"].contains(&finding.id))
-                .map(|finding| (finding.evidence.clone(), finding.hint.clone().unwrap_or_default()))
+                .filter(|finding| finding.severity > Severity::Info && ["N1", "L1", "M12", "C5"].contains(&finding.id))
+                .map(|finding| (finding.text(), finding.hints.to_string()))
                 .collect(),
             is_lost: diagnosis.verdict == Verdict::Lost,
             is_disputed: diagnosis.is_disputed(),
             access: access
-                .map(|finding| (finding.evidence.clone(), finding.hint.clone().unwrap_or_default()))
+                .map(|finding| (finding.evidence.clone(), finding.hints.to_string()))
                 .chain(faults)
                 .collect(),
         }

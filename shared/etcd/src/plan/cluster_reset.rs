@@ -1,7 +1,10 @@
 //! The commands with which k3s and RKE2 restore their etcd: one server becomes the only member, and the others join it.
 
-use upkeep::{installer::Bundle, ui::quoted};
-use upkeep_node::health::methods::{on_node, on_nodes};
+use upkeep::{
+    hint::{as_root, on_node, on_nodes},
+    installer::Bundle,
+    ui::quoted,
+};
 
 use super::{Cluster, cluster::Peer};
 
@@ -9,7 +12,7 @@ use super::{Cluster, cluster::Peer};
 const COPY: &str = "/root/restore.db";
 
 pub(super) fn on_each(nodes: &[String], line: &str) -> String {
-    on_nodes(&on_node("", line), "", nodes)
+    on_nodes(nodes, line).to_string()
 }
 
 impl Cluster {
@@ -31,20 +34,21 @@ impl Cluster {
         let mut steps: Vec<String> =
             Vec::from_iter(snapshot.map(|file| format!("copy {file} to {COPY} on node {first}")));
         steps.push(match read.is_empty() {
-            true => format!("on each server, as root: '{}'", bundle.stop),
+            true => as_root("on each server", bundle.stop).to_string(),
             false => on_each(&read, bundle.stop),
         });
         steps.push(format!(
             "with the flags of its unit, if it has any; {}",
-            on_node(&first, &reset(bundle, snapshot.is_some()))
+            on_node(&first, reset(bundle, snapshot.is_some()))
         ));
         let others: Vec<String> = read.into_iter().filter(|name| *name != first).collect();
         let join: String = join(bundle, address);
         steps.push(match others.is_empty() {
-            true => format!(
-                "on each other server when it is back, as root: '{}; {join}'",
-                bundle.stop
-            ),
+            true => as_root(
+                "on each other server when it is back",
+                format!("{}; {join}", bundle.stop),
+            )
+            .to_string(),
             false => on_each(&others, &join),
         });
         let numbered = steps.iter().zip(1..);

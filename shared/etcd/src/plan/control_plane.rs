@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use upkeep::{Error, Result, installer::ETCD_SERVICE};
+use upkeep::{Error, Result, hint::say, installer::ETCD_SERVICE};
 use upkeep_node::health::{Link, Outlook, Repair, Serving, Swap};
 
 use super::{Node, Planner, Task, restarts::with_old_certificates};
@@ -69,7 +69,7 @@ impl Planner<'_> {
                 node.local
                     .control_plane
                     .fault()
-                    .map_or("correct that first", |fault| &fault.hint),
+                    .map_or(say("correct that first"), |fault| fault.hint.clone()),
             ))
         })
     }

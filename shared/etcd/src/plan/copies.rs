@@ -2,8 +2,8 @@
 
 use std::{cmp::Reverse, fmt, time::Duration};
 
-use upkeep::{Error, Result, ui::human_duration};
-use upkeep_node::health::methods::{is_plain, on_node};
+use upkeep::{Error, Result, hint::on_node, ui::human_duration};
+use upkeep_node::health::methods::is_plain;
 
 use super::{Cluster, Node};
 use crate::{

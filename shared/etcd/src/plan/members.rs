@@ -1,6 +1,6 @@
 //! Changes of the member list. Only members that are known to work count, unlike in the rules of etcd itself.
 
-use upkeep::{Error, Result, endpoint::MOVE_IT};
+use upkeep::{Error, Result, endpoint::MOVE_IT, hint::as_root};
 
 use super::{
     Action, Planner, Task,
@@ -186,7 +186,8 @@ impl Planner<'_> {
         let print = "kubeadm token create --print-join-command --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)";
         let hints = vec![
             format!(
-                "on a control plane node, as root: '{print}'; run its output on {}",
+                "{}; run its output on {}",
+                as_root("on a control plane node", print),
                 new.name
             ),
             "kubeadm needs an empty data directory of etcd there: move old data to another folder".to_owned(),

@@ -41,7 +41,7 @@ impl Planner<'_> {
     fn why_unrenewed(&self, node: &Node, leaf: &Leaf) -> Option<String> {
         if let Some(file) = node.local.foreign_file(leaf) {
             let next: String = match leaf.is_of_etcd() {
-                true => advice::certificates(self.cluster.layout),
+                true => advice::certificates(self.cluster.layout).to_string(),
                 false => "renew that file with the tool that has issued it".to_owned(),
             };
             return Some(format!("the node uses {file}, not the file of kubeadm; {next}"));

@@ -2,7 +2,7 @@
 
 use super::{Cluster, Operation};
 use crate::{
-    decide::{Diagnosis, Verdict},
+    decide::{EtcdDiagnosis, Verdict},
     facts::Facts,
 };
 
@@ -30,14 +30,14 @@ impl Operation {
     }
 
     /// An empty plan verifies a change. `recover` promises more: a healthy cluster.
-    pub(crate) fn leaves_problems(&self, diagnosis: &Diagnosis, cluster: &Cluster) -> bool {
+    pub(crate) fn leaves_problems(&self, diagnosis: &EtcdDiagnosis, cluster: &Cluster) -> bool {
         let has = |ids: &[&str]| diagnosis.findings.iter().any(|finding| ids.contains(&finding.id));
         let works = matches!(diagnosis.verdict, Verdict::Ok | Verdict::AtRisk) && cluster.not_working().is_empty();
         has(&["H1"]) || (self.is_recovery() && (!works || has(&RECOVERED)))
     }
 
     /// A note about that comparison.
-    pub(crate) fn unchecked(&self, facts: &Facts, diagnosis: &Diagnosis) -> Option<String> {
+    pub(crate) fn unchecked(&self, facts: &Facts, diagnosis: &EtcdDiagnosis) -> Option<String> {
         let note = facts
             .hash_error
             .as_ref()

@@ -11,13 +11,7 @@ use upkeep::{
 };
 
 use super::{Object, Permitted};
-use crate::{facts::Agent, remedy::PodName};
-
-pub fn is_ready(pod: &Pod) -> bool {
-    let mut conditions = pod.status.iter().flat_map(|status| status.conditions.iter().flatten());
-    pod.metadata.deletion_timestamp.is_none()
-        && conditions.any(|condition| condition.type_ == "Ready" && condition.status == "True")
-}
+use crate::facts::{Agent, PodName, is_ready};
 
 fn pods_path(agent: &Agent) -> String {
     format!("/api/v1/namespaces/{}/pods", agent.namespace)

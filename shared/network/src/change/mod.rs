@@ -17,10 +17,7 @@ use upkeep::{
     ui::{Ui, list},
 };
 
-pub use self::{
-    agents::is_ready,
-    objects::{Edit, Object},
-};
+pub use self::objects::{Edit, Object};
 use crate::{access::Access, catalogue::Catalogue, gather::cluster::Reader, options::Options};
 
 /// Creates the lock that excludes other removals, repairs and migrations.

@@ -6,18 +6,23 @@ use std::{
 };
 
 use ipnet::IpNet;
-
-use upkeep::ui::command;
-
-use super::{
-    Setting, commands,
-    context::{Context, Problem, report},
+use upkeep::{
+    finding::Severity,
+    hint::{Hints, run, say},
+    ui::command,
 };
+
+use super::{Node, Scene, steps};
 use crate::{
     catalogue::Entry,
-    facts::{Agent, ClusterNode, Link},
+    facts::{
+        Agent, Choice, ClusterNode, Component, Link, choices,
+        traffic::{CALICO_ADDRESS, FLANNEL_ADDRESS, annotated, internal_ip},
+    },
+    problem::Problem,
+    remedy::{Remedy, Setting},
+    topic::Topic,
 };
-use upkeep::finding::{Finding, Level};
 
 /// The annotations with the chosen addresses.
 const CHOSEN: [&str; 3] = [
@@ -36,97 +41,114 @@ fn address(text: &str) -> Option<IpAddr> {
 }
 
 /// The addresses that installed CNIs have chosen on a node.
-fn chosen<'a>(context: &Context<'a>, node: &'a ClusterNode) -> Vec<(&'a Entry, IpAddr)> {
+fn chosen<'a>(scene: &Scene<'a>, node: &'a ClusterNode) -> Vec<(&'a Entry, IpAddr)> {
     let annotations = CHOSEN.iter().filter_map(|name| {
         let owns = |entry: &&Entry| entry.annotations.iter().any(|domain| name.starts_with(domain.as_str()));
-        let entry = context.catalogue.cnis().find(owns)?;
+        let entry = scene.catalogue.cnis().find(owns)?;
         let address = address(node.annotations.get(*name)?)?;
-        let is_installed = context.agents(entry).next().is_some();
+        let is_installed = scene.agents(entry).next().is_some();
         (is_installed && !node.annotations.contains_key(FIXED)).then_some((entry, address))
     });
     annotations.collect()
 }
 
 /// C04: two nodes with the same address.
-pub fn duplicate(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let mut users: BTreeMap<(&str, IpAddr), Vec<&str>> = BTreeMap::new();
-    for node in &context.cluster.nodes {
-        for (entry, address) in chosen(context, node) {
+pub fn duplicate(scene: &Scene<'_>) -> Vec<Problem> {
+    let mut users: BTreeMap<(&str, IpAddr), Vec<(&str, &Entry)>> = BTreeMap::new();
+    for node in &scene.cluster.nodes {
+        for (entry, address) in chosen(scene, node) {
             users
-                .entry((entry.title.as_str(), address))
+                .entry((&entry.title, address))
                 .or_default()
-                .push(&node.name);
+                .push((&node.name, entry));
         }
     }
-    let is_chosen = |nodes: &[&str]| nodes.iter().any(|node| context.is_chosen(node));
-    let shared = users.into_iter();
-    let shared = shared.filter(|(_, nodes)| nodes.len() > 1 && is_chosen(nodes));
-    let problems = shared.flat_map(|((title, address), nodes)| {
-        let text = format!("{title} uses the address {address} on all of them, so their pods cannot connect");
-        let problem = Problem::new(Level::Crit, text, choose(context, title));
-        for node in nodes.iter().filter(|_| address.is_ipv4()) {
-            offer(context, node, title);
+    let mut problems: Vec<Problem> = Vec::new();
+    for ((title, address), nodes) in users.into_iter().filter(|(_, nodes)| nodes.len() > 1) {
+        let text: String = format!("{title} uses the address {address} on several nodes, so their pods cannot connect");
+        for (node, entry) in nodes {
+            problems.push(with_step(
+                scene,
+                entry,
+                address,
+                Problem::new("C04", Topic::Address, node, &text),
+            ));
         }
-        nodes.into_iter().map(move |node| (node, problem.clone()))
-    });
-    report("C04", findings, problems);
+    }
+    problems
 }
 
-/// C04: an address that is not the internal one.
-pub(crate) fn other_link(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let problems = context.cluster_nodes().flat_map(|node| {
+/// C04: an address that is not the InternalIP.
+pub fn other_interface(scene: &Scene<'_>) -> Vec<Problem> {
+    let mut problems: Vec<Problem> = Vec::new();
+    for node in &scene.cluster.nodes {
         let internal: Vec<IpAddr> = node.addresses.iter().filter_map(|text| address(text)).collect();
-        let others = chosen(context, node).into_iter();
-        let others = others.filter(|(_, address)| {
-            let mut same_family = internal
-                .iter()
-                .filter(|other| other.is_ipv4() == address.is_ipv4())
-                .peekable();
-            same_family.peek().is_some() && same_family.all(|other| other != address)
-        });
-
-        let found: Vec<Problem> = others
-            .map(|(entry, address)| problem(context, entry, address, &node.name))
-            .collect();
-        found.into_iter().map(move |problem| (node.name.as_str(), problem))
-    });
-    report("C04", findings, problems);
+        for (entry, address) in chosen(scene, node) {
+            let has_family: bool = internal.iter().any(|other| other.is_ipv4() == address.is_ipv4());
+            if has_family && !internal.contains(&address) {
+                problems.push(problem(scene, entry, address, &node.name));
+            }
+        }
+    }
+    problems
 }
 
-fn problem(context: &Context<'_>, entry: &Entry, chosen: IpAddr, node: &str) -> Problem {
-    let (title, local) = (&entry.title, context.local(node));
-    let has_it = |link: &&Link| link.addresses.iter().any(|text| address(text) == Some(chosen));
-    let link = local
-        .filter(|local| local.has_all_links())
-        .map(|local| local.links.iter().find(has_it));
-    let (level, text) = match link {
-        Some(None) => (
-            Level::Crit,
-            format!("{title} uses the address {chosen}, which the node no longer has"),
-        ),
-        Some(Some(Link { name, kind, .. }))
-            if WRONG.contains(&kind.as_str()) && !works(context, entry, node, name, chosen) =>
-        {
-            (
-                Level::Crit,
-                format!("{title} uses the address {chosen} of {name} ({kind}), which does not connect the nodes"),
-            )
-        }
-        // A network of its own for pods is common.
-        _ => (
-            Level::Info,
-            format!("{title} uses the address {chosen} instead of the InternalIP"),
-        ),
-    };
-    if level == Level::Crit && chosen.is_ipv4() {
-        offer(context, node, title);
+fn problem(scene: &Scene<'_>, entry: &Entry, chosen: IpAddr, name: &str) -> Problem {
+    let fault = scene.node(name).and_then(|node| {
+        unfit_interface(scene, entry, chosen, node).or_else(|| unanswered(scene, entry, chosen, node))
+    });
+    if let Some(fault) = fault {
+        return with_step(scene, entry, chosen, fault);
     }
-    let fix = choose(context, title);
-    let hint = match level {
-        Level::Info => format!("if that is not intended: {fix}"),
-        _ => fix,
+    // A network of its own for pods is common.
+    let text: String = format!("{} uses the address {chosen} instead of the InternalIP", entry.title);
+    Problem::new("C04", Topic::Other, name, text)
+        .severity(Severity::Info)
+        .hint(step(scene, entry).0.prefixed("if that is not intended"))
+}
+
+/// No interface has the address, or one of a kind that does not connect nodes.
+fn unfit_interface(scene: &Scene<'_>, entry: &Entry, chosen: IpAddr, node: &Node<'_>) -> Option<Problem> {
+    if !node.local.has_all_links() {
+        return None;
+    }
+    let title: &str = &entry.title;
+    let text: String = match node.link_with(chosen) {
+        None => format!("{title} uses the address {chosen}, which the node no longer has"),
+        Some(Link { name, kind, .. })
+            if WRONG.contains(&kind.as_str()) && !works(scene, entry, node.name, name, chosen) =>
+        {
+            format!("{title} uses the address {chosen} of {name} ({kind}), which does not connect the nodes")
+        }
+        Some(_) => return None,
     };
-    Problem::new(level, text, hint)
+    Some(Problem::new("C04", Topic::Address, node.name, text))
+}
+
+/// The other nodes answer a ping from the InternalIP, but none from the chosen address.
+fn unanswered(scene: &Scene<'_>, entry: &Entry, chosen: IpAddr, node: &Node<'_>) -> Option<Problem> {
+    let mut ways: Vec<Choice> = [CALICO_ADDRESS, FLANNEL_ADDRESS]
+        .into_iter()
+        .flat_map(|annotation| choices(scene.cluster, node.name, annotation))
+        .collect();
+    ways.retain(|way| way.chosen.0 == chosen && node.host.answers(way.internal) == Some(true));
+    let internal: IpAddr = ways.first()?.internal.0;
+    // A network can drop pings, and still carry BGP. Two nodes with one address ping themselves.
+    let has_session: bool = node.host.connections.as_ref().is_some_and(|all| !all.bgp.is_empty());
+    let is_silent = |way: &Choice| way.chosen.1 == chosen || node.host.answers(way.chosen) == Some(false);
+    if has_session || !ways.iter().all(is_silent) {
+        return None;
+    }
+    let text: String = format!(
+        "{} uses the address of {}, from which no other node answers a ping",
+        entry.title,
+        node.link_with(chosen)?.name
+    );
+    let detail: String = format!(
+        "on {}, that is {chosen}; they do answer its InternalIP {internal}",
+        node.name
+    );
+    Some(Problem::new("C04", Topic::Address, node.name, text).showing([detail]))
 }
 
 /// Whether a person has told Calico which link to take.
@@ -138,8 +160,8 @@ pub fn has_method(agent: &Agent) -> bool {
 }
 
 /// Whether the link was chosen and its agent is Ready, or it leads to the address that another node has taken.
-fn works(context: &Context<'_>, entry: &Entry, node: &str, link: &str, own: IpAddr) -> bool {
-    let routes = context
+fn works(scene: &Scene<'_>, entry: &Entry, node: &str, link: &str, own: IpAddr) -> bool {
+    let routes = scene
         .local(node)
         .into_iter()
         .flat_map(|local| &local.routes)
@@ -155,65 +177,89 @@ fn works(context: &Context<'_>, entry: &Entry, node: &str, link: &str, own: IpAd
         })
         .filter(|range| range.prefix_len() >= 8)
         .collect();
-    let mut others = context.cluster.nodes.iter().flat_map(|other| chosen(context, other));
-    context
+    let mut others = scene.cluster.nodes.iter().flat_map(|other| chosen(scene, other));
+    scene
         .agents(entry)
         .any(|agent| has_method(agent) && agent.ready_on.contains(node))
         || others.any(|(_, other)| other != own && ranges.iter().any(|range| range.contains(&other)))
 }
 
-/// The method holds for all nodes. So each needs an InternalIP of its own on a fit link, and the repair names all that change.
-fn offer(context: &Context<'_>, node: &str, title: &str) {
-    let mut taken: BTreeSet<IpAddr> = BTreeSet::new();
-    let mut changing: Vec<&str> = vec![node];
-    for other in context.cluster.nodes.iter().filter(|other| !other.is_without_linux) {
-        let Some(internal) = other
-            .addresses
-            .iter()
-            .filter_map(|text| address(text))
-            .find(IpAddr::is_ipv4)
-        else {
-            return;
-        };
-        let mut links = context.local(&other.name).into_iter().flat_map(|local| &local.links);
-        if !taken.insert(internal)
-            || links.any(|link| link.kind == "tun" && link.addresses.iter().any(|text| address(text) == Some(internal)))
-        {
-            return;
-        }
-        if other
-            .annotations
-            .get(CHOSEN[0])
-            .is_some_and(|text| address(text) != Some(internal))
-        {
-            changing.push(&other.name);
-        }
-    }
-    if !context.cluster.agents.iter().any(has_method) {
-        for node in changing {
-            context.offer_setting("C04", node, title, Setting::InternalAddress);
-        }
+/// Adds the step, and the repair if it is safe. The setting holds for all nodes, so the repair names each that it changes.
+fn with_step(scene: &Scene<'_>, entry: &Entry, chosen: IpAddr, problem: Problem) -> Problem {
+    let (hint, agent) = step(scene, entry);
+    let is_safe: bool = chosen.is_ipv4() && !scene.cluster.agents.iter().any(has_method) && all_internal_ips_fit(scene);
+    let Some(agent) = agent.filter(|_| is_safe) else {
+        return problem.hint(hint);
+    };
+    let changes = |node: &&ClusterNode| {
+        let mut addresses = [CALICO_ADDRESS, FLANNEL_ADDRESS]
+            .into_iter()
+            .filter_map(|name| annotated(node, name));
+        !node.is_without_linux && addresses.any(|address| Some(address) != internal_ip(node))
+    };
+    let others = scene.cluster.nodes.iter().filter(changes);
+    Problem {
+        also_changes: others.map(|node| node.name.clone()).collect(),
+        ..problem
+            .hint(hint)
+            .repaired_by(Some(Remedy::Set(agent.clone(), Setting::InternalAddress)))
     }
 }
 
-/// How to choose another address.
-fn choose(context: &Context<'_>, title: &str) -> String {
-    let entry = context.catalogue.cnis().find(|entry| entry.title == title);
-    let agent = entry.and_then(|entry| context.agents(entry).next());
-    match agent {
-        Some(agent) if title != "Calico" => format!(
-            "add --iface=LINK to the arguments of DaemonSet {}/{}",
-            agent.namespace, agent.name
-        ),
-        Some(agent) => take_internal_ip(agent),
-        None => String::new(),
+/// Whether each node has an InternalIP of its own, on an interface that can connect it to the others.
+fn all_internal_ips_fit(scene: &Scene<'_>) -> bool {
+    let mut taken: BTreeSet<IpAddr> = BTreeSet::new();
+    let mut nodes = scene.cluster.nodes.iter().filter(|node| !node.is_without_linux);
+    nodes.all(|node| {
+        internal_ip(node).is_some_and(|address| {
+            let interface: Option<&Link> = scene.node(&node.name).and_then(|node| node.link_with(address));
+            taken.insert(address) && interface.is_none_or(|link| link.kind != "tun")
+        })
+    })
+}
+
+/// How the CNI takes the InternalIP, and its agent if `--fix` can set that. An interface that a person has chosen stays.
+fn step<'a>(scene: &Scene<'a>, entry: &Entry) -> (Hints, Option<&'a Agent>) {
+    let Some(agent) = scene.agents(entry).next() else {
+        return (Hints::default(), None);
+    };
+    if entry.name == "calico" {
+        return (run("", take_internal_ip(agent)), Some(agent));
     }
+    let mut configs = scene.facts.configs_of(Component::Flannel);
+    let Some(set) = configs.find(|config| config.object == config.workload) else {
+        let Agent { namespace, name, .. } = agent;
+        return (
+            say(format!(
+                "add --iface=INTERFACE to the arguments of DaemonSet {namespace}/{name}"
+            )),
+            None,
+        );
+    };
+    let is_choice = |key: &str| {
+        ["iface", "public"]
+            .iter()
+            .any(|part| key.to_ascii_lowercase().contains(part))
+    };
+    if let Some(setting) = set.settings().find(|setting| is_choice(&setting.key)) {
+        return (
+            say(format!("{} chooses the interface", set.place(&setting))).and(set.editor()),
+            None,
+        );
+    }
+    let variable: &str = "{name: FLANNELD_IFACE, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}";
+    let patch: String = format!("[{{op: add, path: /spec/template/spec/containers/0/env/-, value: {variable}}}]");
+    let line: String = command(
+        "kubectl patch",
+        [&set.object, "-n", &set.namespace, "--type=json", "-p", &patch],
+    );
+    (run("", line), Some(agent))
 }
 
 /// The command after which Calico takes the InternalIP of each node.
 pub fn take_internal_ip(agent: &Agent) -> String {
     if !agent.has_operator() {
-        return commands::set_env(agent, "IP_AUTODETECTION_METHOD=kubernetes-internal-ip");
+        return steps::set_env(agent, "IP_AUTODETECTION_METHOD=kubernetes-internal-ip");
     }
     let patch = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"interface":null,"cidrs":null,"kubernetes":"NodeInternalIP"}}}}"#;
     command("kubectl patch installation default --type=merge -p", [patch])
@@ -241,9 +287,9 @@ mod tests {
         node.annotations.insert(CHOSEN[0].to_owned(), address.to_owned());
     }
 
-    fn said(address: &str) -> Vec<(Level, String)> {
+    fn said(address: &str) -> Vec<(Severity, String)> {
         let found = case(address).found("C04").into_iter();
-        found.map(|finding| (finding.level, finding.evidence)).collect()
+        found.map(|finding| (finding.severity, finding.evidence)).collect()
     }
 
     #[test]
@@ -251,12 +297,12 @@ mod tests {
         assert_eq!(
             said("172.17.0.1/16"),
             [(
-                Level::Crit,
+                Severity::Critical,
                 "node node1: Calico uses the address 172.17.0.1 of docker0 (bridge), which does not connect the nodes"
                     .to_owned()
             )]
         );
-        assert_eq!(said("192.168.7.1/24")[0].0, Level::Info);
+        assert_eq!(said("192.168.7.1/24")[0].0, Severity::Info);
         assert!(said("10.0.0.9/24")[0].1.ends_with("which the node no longer has"));
         assert!(said("10.0.0.1/24").is_empty());
     }
@@ -267,16 +313,16 @@ mod tests {
         case.cluster.agents[0]
             .env
             .insert("IP_AUTODETECTION_METHOD".to_owned(), "interface=docker0".to_owned());
-        assert_eq!(case.found("C04")[0].level, Level::Info);
+        assert_eq!(case.found("C04")[0].severity, Severity::Info);
         case.cluster.agents[0].ready_on.clear();
-        assert_eq!(case.found("C04")[0].level, Level::Crit);
+        assert_eq!(case.found("C04")[0].severity, Severity::Critical);
     }
 
     #[test]
     fn c04_without_ssh_and_without_calico() {
         let mut case = case("172.17.0.1/16");
         case.machines.clear();
-        assert_eq!(case.found("C04")[0].level, Level::Info);
+        assert_eq!(case.found("C04")[0].severity, Severity::Info);
         case.cluster.agents.clear();
         assert!(case.found("C04").is_empty());
     }
@@ -291,17 +337,17 @@ mod tests {
         assert!(
             case.found("C04")[0]
                 .evidence
-                .starts_with("nodes node1, node2: Calico uses the address 172.17.0.1 on all of them")
+                .starts_with("nodes node1, node2: Calico uses the address 172.17.0.1 on several nodes")
         );
     }
 
     #[test]
     fn c04_the_fix_depends_on_the_installation() {
         let mut case = case("172.17.0.1/16");
-        let hint = |case: &Case| case.found("C04")[0].hint.clone().unwrap_or_default();
+        let hint = |case: &Case| case.found("C04")[0].hints.to_string();
         assert_eq!(
             hint(&case),
-            "kubectl set env -n kube-system daemonset/calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip"
+            "run 'kubectl set env -n kube-system daemonset/calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip'"
         );
         case.cluster.agents[0].owner = Some(Owner {
             tool: "Tigera operator".to_owned(),

@@ -2,15 +2,19 @@
 
 use std::{borrow::Cow, collections::BTreeSet};
 
-use super::{
-    Setting, commands,
-    context::{Context, Problem},
+use upkeep::{
+    finding::Severity,
+    hint::{on_node, run, say},
 };
+
+use super::{Node, Scene, steps};
 use crate::{
     catalogue::Entry,
-    facts::{Backend, Local, Rule},
+    facts::{Agent, Backend, Local, Rule},
+    problem::Problem,
+    remedy::{Remedy, Setting},
+    topic::Topic,
 };
-use upkeep::finding::{Finding, Level};
 
 /// Chains of the kubelet and kube-proxy.
 const KUBERNETES: [&str; 4] = [
@@ -36,55 +40,47 @@ fn backends(local: &Local, is_own: impl Fn(&str) -> bool) -> Vec<Backend> {
 }
 
 /// C03: programs use different back ends, or one has left rules in the other back end. The kernel applies all of them.
-pub fn mixed(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let common = common(context);
-    context.each_node("C03", findings, |node| {
-        let local = node.local;
-        let kubernetes = backends(local, |chain| KUBERNETES.contains(&chain));
-        let cnis = context
-            .catalogue
-            .cnis()
-            .filter(|entry| !context.is_removed(node, entry));
-        let own = cnis.map(|entry| {
-            let is_own = |chain: &str| entry.chains.iter().any(|pattern| pattern.matches(chain));
-            let own = backends(local, is_own);
-            if let Some(common) = common.filter(|common| own.iter().any(|own| own != common)) {
-                context.offer_setting("C03", node.name, &entry.title, Setting::Backend(common));
-            }
-            (entry, own)
+pub fn mixed(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let kubernetes: Vec<Backend> = backends(node.local, |chain| KUBERNETES.contains(&chain));
+    let mut problems: Vec<Problem> = Vec::new();
+    for entry in scene.catalogue.cnis() {
+        let own: Vec<Backend> = backends(node.local, |chain| {
+            entry.chains.iter().any(|pattern| pattern.matches(chain))
         });
-        let of_cnis = own.filter_map(|(entry, own)| match (own.as_slice(), kubernetes.as_slice()) {
-            ([_, _], _) => Some(in_both(&entry.title)),
-            ([own], [other]) if own != other => Some(different(context, entry, *own, *other)),
-            _ => None,
-        });
-        let of_kubernetes = (kubernetes.len() > 1).then(|| in_both("Kubernetes"));
-        of_cnis.chain(of_kubernetes).collect::<Vec<_>>()
-    });
+        let problem: Problem = match (own.as_slice(), kubernetes.as_slice()) {
+            _ if scene.is_removed(node, entry) => continue,
+            ([_, _], _) => in_both(node.name, &entry.title),
+            ([own], [other]) if own != other => different(scene, node.name, entry, *own, *other),
+            _ => continue,
+        };
+        // Only Calico has a setting for it.
+        let agent: Option<&Agent> = scene.agents(entry).next().filter(|_| entry.name == "calico");
+        let remedy = agent
+            .zip(common(scene))
+            .map(|(agent, common)| Remedy::Set(agent.clone(), Setting::Backend(common)));
+        problems.push(problem.repaired_by(remedy));
+    }
+    problems.extend((kubernetes.len() > 1).then(|| in_both(node.name, "Kubernetes")));
+    Some(problems)
 }
 
 /// The back end that Kubernetes uses on every node: a setting of a CNI applies to all.
-fn common(context: &Context<'_>) -> Option<Backend> {
-    let nodes = context.cluster.nodes.iter().filter(|node| !node.is_without_linux);
-    let mut each = nodes.map(|node| {
-        Some(backends(context.local(&node.name)?, |chain| {
-            KUBERNETES.contains(&chain)
-        }))
-    });
+fn common(scene: &Scene<'_>) -> Option<Backend> {
+    let nodes = scene.cluster.nodes.iter().filter(|node| !node.is_without_linux);
+    let mut each = nodes.map(|node| Some(backends(scene.local(&node.name)?, |chain| KUBERNETES.contains(&chain))));
     let first = each.next()??;
     (first.len() == 1 && each.all(|other| other.as_ref() == Some(&first))).then(|| first[0])
 }
 
-fn in_both(title: &str) -> Problem {
+fn in_both(node: &str, title: &str) -> Problem {
     let text = format!("rules of {title} are in iptables-legacy and in iptables-nft, and some of them are old");
-    let hint = format!(
-        "empty the node with '{}', then restart it: only the current rules come back",
-        commands::evacuate()
-    );
-    Problem::new(Level::Warn, text, hint)
+    let hint = run("empty the node", steps::evacuate(node)).and("then restart it: only the current rules come back");
+    Problem::new("C03", Topic::Backends, node, text)
+        .severity(Severity::Warning)
+        .hint(hint)
 }
 
-fn different(context: &Context<'_>, entry: &Entry, own: Backend, other: Backend) -> Problem {
+fn different(scene: &Scene<'_>, node: &str, entry: &Entry, own: Backend, other: Backend) -> Problem {
     let text = format!(
         "{} uses {}, but Kubernetes uses {}",
         entry.title,
@@ -95,48 +91,49 @@ fn different(context: &Context<'_>, entry: &Entry, own: Backend, other: Backend)
         Backend::Legacy => "Legacy",
         Backend::Nft => "NFT",
     };
-    let mut agents = context.agents(entry);
+    let mut agents = scene.agents(entry);
     let fixed = agents.find(|agent| agent.env.contains_key("FELIX_IPTABLESBACKEND"));
     let hint = match fixed {
         // The environment takes precedence over the FelixConfiguration.
-        Some(agent) => commands::set_env(agent, &format!("FELIX_IPTABLESBACKEND={value}")),
-        None if entry.name == "calico" => commands::patch_felix("iptablesBackend", value),
-        None => format!("configure both for {}, then restart the node", name(other)),
+        Some(agent) => run("", steps::set_env(agent, &format!("FELIX_IPTABLESBACKEND={value}"))),
+        None if entry.name == "calico" => steps::patch_felix("iptablesBackend", value),
+        None => say(format!("configure both for {}, then restart the node", name(other))),
     };
-    Problem::new(Level::Warn, text, hint)
+    Problem::new("C03", Topic::Backends, node, text)
+        .severity(Severity::Warning)
+        .hint(hint)
 }
 
 /// C03: Calico uses iptables, but kube-proxy uses nftables.
-pub fn nftables(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C03", findings, |node| {
-        let local = node.local;
-        let calico = context.catalogue.entry("calico")?;
-        let has_table = |name: &str| local.nft.iter().any(|table| table.name == name);
-        let is_calico = |chain: &str| calico.chains.iter().any(|pattern| pattern.matches(chain));
-        let is_mixed = has_table("kube-proxy")
-            && !has_table("calico")
-            && backends(local, |chain| chain == "KUBE-SERVICES").is_empty()
-            && !backends(local, is_calico).is_empty()
-            && !context.is_removed(node, calico);
-        is_mixed.then(|| {
-            let text = "kube-proxy uses nftables, but Calico uses iptables";
-            let hint = commands::patch_felix("nftablesMode", "Enabled");
-            Problem::new(Level::Warn, text, hint)
-        })
-    });
+pub fn nftables(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let local = node.local;
+    let calico = scene.catalogue.entry("calico")?;
+    let has_table = |name: &str| local.nft.iter().any(|table| table.name == name);
+    let is_calico = |chain: &str| calico.chains.iter().any(|pattern| pattern.matches(chain));
+    let is_mixed = has_table("kube-proxy")
+        && !has_table("calico")
+        && backends(local, |chain| chain == "KUBE-SERVICES").is_empty()
+        && !backends(local, is_calico).is_empty()
+        && !scene.is_removed(node, calico);
+    is_mixed.then(|| {
+        let text = "kube-proxy uses nftables, but Calico uses iptables";
+        let hint = steps::patch_felix("nftablesMode", "Enabled");
+        Problem::new("C03", Topic::Backends, node.name, text)
+            .severity(Severity::Warning)
+            .hint(hint)
+    })
 }
 
 /// C21: an old version of iptables has removed the condition of a rule that drops packets.
-pub fn damaged(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C21", findings, |node| {
-        let mut rules = node.local.tables.iter().flat_map(|table| &table.rules);
-        let is_damaged = rules.any(|rule| rule.chain == "KUBE-FIREWALL" && drops_everything(rule));
-        is_damaged.then(|| {
-            let text = "the chain KUBE-FIREWALL drops all packets: an old version of iptables has rewritten its rules";
-            let hint = "update iptables on the node, or restart the kubelet there: 'systemctl restart kubelet'";
-            Problem::new(Level::Crit, text, hint)
-        })
-    });
+pub fn damaged(_: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let mut rules = node.local.tables.iter().flat_map(|table| &table.rules);
+    let is_damaged = rules.any(|rule| rule.chain == "KUBE-FIREWALL" && drops_everything(rule));
+    is_damaged.then(|| {
+        let text = "the chain KUBE-FIREWALL drops all packets: an old version of iptables has rewritten its rules";
+        let hint = say("update iptables on the node")
+            .and(on_node(node.name, "systemctl restart kubelet").prefixed("or to restart the kubelet"));
+        Problem::new("C21", Topic::Firewall, node.name, text).hint(hint)
+    })
 }
 
 /// Whether a rule has no condition. A comment is none.
@@ -164,7 +161,14 @@ mod tests {
         let mut case = Case::of(local);
         case.cluster.agents = vec![agent("calico-node")];
         let found = case.found(id).into_iter();
-        found.map(|finding| (finding.evidence, finding.hint)).collect()
+        found
+            .map(|finding| {
+                (
+                    finding.evidence,
+                    Some(finding.hints.to_string()).filter(|text| !text.is_empty()),
+                )
+            })
+            .collect()
     }
 
     fn with_tables(tables: Vec<crate::facts::Table>) -> Local {
@@ -187,7 +191,7 @@ mod tests {
             found_one[0]
                 .1
                 .as_deref()
-                .is_some_and(|hint| hint.contains("\"iptablesBackend\":\"NFT\""))
+                .is_some_and(|hint| hint.contains("{iptablesBackend: NFT}"))
         );
         let both = with_tables(vec![calico(Backend::Legacy), calico(Backend::Nft), kubernetes.clone()]);
         assert!(

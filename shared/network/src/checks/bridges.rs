@@ -5,63 +5,63 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::Value;
 use upkeep::{
-    finding::{Finding, Level},
+    hint::{Hints, on_node, run},
     ui::command,
 };
 
-use super::{
-    Fix, commands,
-    context::{Context, Problem},
-};
+use super::{Node, Scene, steps};
 use crate::{
     decide::{
         configs::current,
         plan::{Batch, Tool},
     },
     facts::{Cluster, Family, Plugin},
+    problem::Problem,
+    remedy::Remedy,
+    topic::Topic,
 };
 
 /// The bridge that the bridge plugin creates by default.
 const DEFAULT: &str = "cni0";
 
 /// C07 for `cni0`, C24 for other bridges.
-pub(crate) fn old_address(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    for (id, is_default) in [("C07", true), ("C24", false)] {
-        context.each_node(id, findings, |node| {
-            let mut plugins = current(node.local)?.plugins.iter();
-            let plugin = plugins.find(|plugin| ["bridge", "flannel"].contains(&plugin.kind.as_str()))?;
-            let bridge = plugin.bridge.as_deref().unwrap_or(DEFAULT);
-            let link = node.local.links.iter().find(|link| link.name == bridge)?;
-            let ranges = ranges(plugin, context.cluster, node.name);
-            let mut addresses = link.addresses.iter().filter_map(|text| text.parse::<IpNet>().ok());
-            let old = addresses.find(|address| is_outside(address.addr(), &ranges))?;
-            if (bridge == DEFAULT) != is_default {
-                return None;
-            }
-            let text = format!(
-                "{bridge} has the address {old}, but its pods get addresses from {}",
-                texts(&ranges)
-            );
-            let delete = command("ip link del", [bridge]);
-            let mut ports = node.local.links.iter();
-            let is_used = ports.any(|port| port.master.as_deref() == Some(bridge));
-            if is_default && !is_used && link.kind == "bridge" {
-                context.offer(id, node.name, delete_address(old));
-            }
-            let hint = match is_used {
-                true => format!(
-                    "empty the node with '{}', then delete the bridge there, as root: '{delete}'",
-                    commands::evacuate()
-                ),
-                false => format!("on node NODE, as root: '{delete}'; the next pod creates it again"),
-            };
-            Some(Problem::new(Level::Crit, text, hint))
-        });
+pub fn old_address(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let mut plugins = current(node.local)?.plugins.iter();
+    let plugin: &Plugin = plugins.find(|plugin| ["bridge", "flannel"].contains(&plugin.kind.as_str()))?;
+    let bridge: &str = plugin.bridge.as_deref().unwrap_or(DEFAULT);
+    let link = node.link(bridge)?;
+    let ranges: Vec<IpNet> = ranges(plugin, scene.cluster, node.name);
+    let mut addresses = link.addresses.iter().filter_map(|text| text.parse::<IpNet>().ok());
+    let old: IpNet = addresses.find(|address| is_outside(address.addr(), &ranges))?;
+    let text: String = format!(
+        "{bridge} has the address {old}, but its pods get addresses from {}",
+        texts(&ranges)
+    );
+    let problem = Problem::new(
+        if bridge == DEFAULT { "C07" } else { "C24" },
+        Topic::Plugin,
+        node.name,
+        text,
+    );
+    let delete: Hints = on_node(node.name, command("ip link del", [bridge]));
+    if node
+        .local
+        .links
+        .iter()
+        .any(|port| port.master.as_deref() == Some(bridge))
+    {
+        return Some(problem.hint(run("empty the node", steps::evacuate(node.name)).then(delete)));
     }
+    let remedy: Option<Remedy> = (bridge == DEFAULT && link.kind == "bridge").then(|| delete_address(old));
+    Some(
+        problem
+            .hint(delete.and("the next pod creates it again"))
+            .repaired_by(remedy),
+    )
 }
 
 /// The plugin adds the right one for the next pod.
-fn delete_address(old: IpNet) -> Fix {
+fn delete_address(old: IpNet) -> Remedy {
     let family = if old.addr().is_ipv4() { Family::V4 } else { Family::V6 };
     let ip = |verb: &str| {
         vec![Batch::new(
@@ -69,7 +69,7 @@ fn delete_address(old: IpNet) -> Fix {
             format!("address {verb} {old} dev {DEFAULT}\n"),
         )]
     };
-    Fix::OnNode {
+    Remedy::OnNode {
         text: format!("delete the old address {old} of {DEFAULT}"),
         batches: ip("del"),
         undo: ip("add"),
@@ -127,12 +127,7 @@ mod tests {
             found[0].evidence,
             "node node1: cni0 has the address 10.244.1.1/24, but its pods get addresses from 10.244.3.0/24"
         );
-        assert!(
-            found[0]
-                .hint
-                .as_deref()
-                .is_some_and(|hint| hint.starts_with("on node node1, as root"))
-        );
+        assert!(found[0].hints.to_string().starts_with("on node node1, as root"));
         assert!(flannel("10.244.1.0/24").found("C07").is_empty());
         assert!(flannel("fd00::/64").found("C07").is_empty(), "another family");
         assert!(Case::of(with_flannel()).found("C07").is_empty(), "unknown ranges");
@@ -147,12 +142,7 @@ mod tests {
             local.links.push(port);
         }
         let found = case.found("C07");
-        assert!(
-            found[0]
-                .hint
-                .as_deref()
-                .is_some_and(|hint| hint.starts_with("empty the node"))
-        );
+        assert!(found[0].hints.to_string().starts_with("empty the node"));
     }
 
     #[test]

@@ -1,70 +1,81 @@
 //! C10, C28 and C29: conditions, taints and API versions that a removed CNI has left behind, and agents that do not run.
 
-use upkeep::ui::{command, command_on};
+use upkeep::{
+    finding::Severity,
+    hint::run,
+    ui::{command, command_on},
+};
 
 use super::{
-    commands,
-    context::{Context, Problem, report},
+    Scene,
+    failing::{closer_look, last_errors},
+    steps,
 };
-use crate::{catalogue::Entry, facts::Agent};
-use upkeep::finding::{Finding, Level};
+use crate::{
+    catalogue::Entry,
+    facts::{Agent, Pod, UnreadyPod},
+    problem::Problem,
+    topic::Topic,
+};
 
 /// C10: the scheduler avoids a node.
-pub(crate) fn unavailable_network(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let problems = context.cluster_nodes().flat_map(|node| {
+pub(crate) fn unavailable_network(scene: &Scene<'_>) -> Vec<Problem> {
+    let problems = scene.cluster.nodes.iter().flat_map(|node| {
         let condition = node.network_unavailable.as_ref().map(|reason| {
-            let mut cnis = context.catalogue.cnis();
+            let mut cnis = scene.catalogue.cnis();
             let entry = cnis.find(|entry| entry.conditions.contains(reason));
-            condition(context, entry, reason)
+            condition(scene, &node.name, entry, reason)
         });
         let taints = node.taints.iter().filter_map(|taint| {
-            let mut cnis = context.catalogue.cnis();
+            let mut cnis = scene.catalogue.cnis();
             let entry = cnis.find(|entry| entry.taints.contains(taint))?;
-            (context.is_installed(entry) == Some(false)).then(|| {
+            (scene.is_installed(entry) == Some(false)).then(|| {
                 let text = format!(
                     "no pod starts there: {} was removed, but its taint {taint} is left",
                     entry.title
                 );
-                Problem::new(Level::Crit, text, context.remedy(entry))
+                Problem::new("C10", Topic::AgentFiles, &node.name, text).hint(scene.remedy(entry))
             })
         });
-        let found: Vec<Problem> = condition.into_iter().chain(taints).collect();
-        found.into_iter().map(move |problem| (node.name.as_str(), problem))
+        condition.into_iter().chain(taints)
     });
-    report("C10", findings, problems);
+    problems.collect()
 }
 
-fn condition(context: &Context<'_>, entry: Option<&Entry>, reason: &str) -> Problem {
+fn condition(scene: &Scene<'_>, node: &str, entry: Option<&Entry>, reason: &str) -> Problem {
     let start = "no pod starts there: the condition NetworkUnavailable is True";
     match entry {
-        Some(entry) if context.is_installed(entry) == Some(false) => Problem::new(
-            Level::Crit,
+        Some(entry) if scene.is_installed(entry) == Some(false) => Problem::new(
+            "C10",
+            Topic::AgentFiles,
+            node,
             format!("{start}, because {} was removed", entry.title),
-            context.remedy(entry),
-        ),
+        )
+        .hint(scene.remedy(entry)),
         Some(entry) => Problem::new(
-            Level::Crit,
+            "C10",
+            Topic::AgentFiles,
+            node,
             format!("{start}, because {} does not run", entry.title),
-            format!("find its pod: '{}'", commands::pods_on_node()),
-        ),
-        None => Problem::new(
-            Level::Warn,
-            format!("{start} ({reason})"),
-            command("kubectl describe node NODE", []),
-        ),
+        )
+        .hint(run("find its pod", steps::pods_on_node(node))),
+        None => Problem::new("C10", Topic::Other, node, format!("{start} ({reason})"))
+            .severity(Severity::Warning)
+            .hint(run("", command("kubectl describe node", [node]))),
     }
 }
 
 /// C28: the API server cannot reach the server of an API group. Namespaces then cannot be deleted.
-pub fn apis(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    for (name, reason) in &context.cluster.unavailable {
+pub fn apis(scene: &Scene<'_>) -> Vec<Problem> {
+    let mut problems: Vec<Problem> = Vec::new();
+    for (name, reason) in &scene.cluster.unavailable {
         let group = name.split_once('.').map_or("", |(_, group)| group);
-        let mut cnis = context.catalogue.cnis();
+        let mut cnis = scene.catalogue.cnis();
         let Some(entry) = cnis.find(|entry| entry.groups.iter().any(|own| own == group)) else {
             continue;
         };
         let title = &entry.title;
-        let (text, hint) = match context.is_installed(entry) {
+        let (text, hint) = match scene.is_installed(entry) {
             Some(false) => (
                 format!("{title} was removed, but its API {name} is left, so namespaces cannot be deleted"),
                 command_on("kubectl delete", "apiservice", name, None, &[]),
@@ -74,45 +85,53 @@ pub fn apis(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 command_on("kubectl describe", "apiservice", name, None, &[]),
             ),
         };
-        findings.push(Finding::new("C28", Level::Warn, text).hint(hint));
+        problems.push(
+            Problem::of_cluster("C28", Topic::Other, text)
+                .severity(Severity::Warning)
+                .hint(run("", hint)),
+        );
     }
+    problems
 }
 
 /// C29: pods of an agent are not Ready.
-pub fn agents(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let is_known = |agent: &&Agent| {
-        context
+pub fn agents(scene: &Scene<'_>) -> Vec<Problem> {
+    let is_of_cni = |agent: &&Agent| {
+        scene
             .catalogue
             .cnis()
-            .any(|entry| context.agents(entry).any(|own| own == *agent))
+            .any(|entry| scene.agents(entry).any(|own| own == *agent))
     };
-    for agent in context.cluster.agents.iter().filter(is_known) {
-        let Agent { namespace, name, .. } = agent;
-        let here = agent.unready.iter().filter(|pod| context.is_chosen(&pod.node));
-        let Some(first) = here.clone().next() else { continue };
-        let show = match first.reason.as_str() {
-            "CrashLoopBackOff" => command_on(
-                "kubectl logs",
-                "pod",
-                &first.name,
-                Some(namespace),
-                &["--all-containers"],
-            ),
-            _ => command_on("kubectl describe", "pod", &first.name, Some(namespace), &[]),
-        };
-        let problems = here.map(|pod| {
-            let (level, state) = match pod.reason.as_str() {
-                "" | "PodInitializing" | "ContainerCreating" => (Level::Warn, String::new()),
-                reason => (Level::Crit, format!(": {reason}")),
-            };
-            let text = format!("the pod of DaemonSet {namespace}/{name} is not Ready{state}");
-            (
-                pod.node.as_str(),
-                Problem::new(level, text, format!("'{show}' shows why")),
-            )
-        });
-        report("C29", findings, problems);
+    let agents = scene.cluster.agents.iter().filter(is_of_cni);
+    agents
+        .flat_map(|agent| agent.unready.iter().map(|pod| unready(scene, agent, pod)))
+        .collect()
+}
+
+fn unready(scene: &Scene<'_>, Agent { namespace, name, .. }: &Agent, pod: &UnreadyPod) -> Problem {
+    let (severity, state): (Severity, String) = match pod.reason.as_str() {
+        "" | "PodInitializing" | "ContainerCreating" => (Severity::Warning, String::new()),
+        reason => (Severity::Critical, format!(": {reason}")),
+    };
+    let text: String = format!("the pod of DaemonSet {namespace}/{name} is not Ready{state}");
+    let problem = Problem::new("C29", Topic::Agent, &pod.node, text).severity(severity);
+    let known: Option<&Pod> = scene
+        .pods_on(&pod.node)
+        .find(|one| one.id.namespace == *namespace && one.id.name == pod.name);
+    if let Some(known) = known
+        && let errors = last_errors(scene, known)
+        && !errors.is_empty()
+    {
+        return problem.showing(errors).hint(closer_look(known));
     }
+    let (verb, flags): (&str, &[&str]) = match pod.reason.as_str() {
+        "CrashLoopBackOff" => ("kubectl logs", &["--all-containers"]),
+        _ => ("kubectl describe", &[]),
+    };
+    problem.hint(run(
+        "to see why",
+        command_on(verb, "pod", &pod.name, Some(namespace), flags),
+    ))
 }
 
 #[cfg(test)]
@@ -135,9 +154,9 @@ mod tests {
         let found = case.found("C10");
         assert_eq!(found.len(), 1);
         assert!(found[0].evidence.ends_with("because Calico was removed"));
-        let hint = "'kubectl cni-purge calico --rescue --sudo' removes the rest of Calico, and stops the pods that use it; to \
+        let hint = "to remove the rest of Calico, and stop the pods that use it: 'kubectl cni-purge calico --rescue --sudo'; to \
                     keep Calico, install the same version again";
-        assert_eq!(found[0].hint.as_deref(), Some(hint));
+        assert_eq!(found[0].hints.to_string(), hint);
         case.cluster.agents = vec![agent("calico-node")];
         assert!(case.found("C10")[0].evidence.ends_with("because Calico does not run"));
         // Nobody knows whether it is installed.
@@ -156,8 +175,8 @@ mod tests {
         case.cluster.nodes[0].network_unavailable = None;
         case.cluster.nodes[0].taints = vec!["node.cilium.io/agent-not-ready".to_owned(), "other".to_owned()];
         let found = case.found("C10");
-        let hint = found[0].hint.clone().unwrap_or_default();
-        assert!(hint.starts_with("'kubectl cni-purge cilium --rescue "), "{hint}");
+        let hint = found[0].hints.to_string();
+        assert!(hint.contains("'kubectl cni-purge cilium --rescue "), "{hint}");
         case.cluster.agents = vec![agent("cilium")];
         assert!(case.found("C10").is_empty());
     }
@@ -175,8 +194,8 @@ mod tests {
         let found = case.found("C28");
         assert_eq!(found.len(), 1);
         assert_eq!(
-            found[0].hint.as_deref(),
-            Some("kubectl delete apiservice/v3.projectcalico.org")
+            found[0].hints.to_string(),
+            "run 'kubectl delete apiservice/v3.projectcalico.org'"
         );
         case.cluster.agents = vec![agent("calico-node")];
         assert!(case.found("C28")[0].evidence.contains("does not answer"));

@@ -1,35 +1,34 @@
 //! C02 and C26: the folders of CNI configurations and plugins.
 
 use upkeep::{
-    finding::{Finding, Level},
+    hint::{on_node, say},
     ui::{command, quoted},
 };
 
-use super::{
-    Fix,
-    context::{Context, Node, Problem},
-};
+use super::{Node, Scene, steps::restart_agent};
 use crate::{
     decide::{
         configs::current,
         plan::{Batch, Tool},
     },
     facts::{Agent, Local, Plugin},
+    problem::Problem,
+    remedy::Remedy,
+    topic::Topic,
 };
 
 /// C02: a DaemonSet writes its configuration to a folder that the runtime does not read.
-pub fn configurations(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C02", findings, |node| {
-        let local = node.local;
-        let read = local.runtime.config_folder.trim_end_matches('/');
-        let agents = context.cluster.agents.iter();
-        // Without the status of the runtime, its folder is a guess.
-        let is_known: bool = !read.is_empty() && !local.has_failed("crictl", "info");
-        let agents = agents.filter(|agent| agent.ready_on.contains(node.name) && is_known);
-        let found = agents.filter_map(|agent| {
+pub fn configurations(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let local = node.local;
+    let read = local.runtime.config_folder.trim_end_matches('/');
+    let agents = scene.cluster.agents.iter();
+    // Without the status of the runtime, its folder is a guess.
+    let is_known: bool = !read.is_empty() && !local.has_failed("crictl", "info");
+    let agents = agents.filter(|agent| agent.ready_on.contains(node.name) && is_known);
+    let found = agents.filter_map(|agent| {
             let written = agent.config_folder.as_deref()?;
             // One of the folders can be a link to the other one.
-            if written == read || has_written(context, agent, local) {
+            if written == read || has_written(scene, agent, local) {
                 return None;
             }
             let Agent { namespace, name, .. } = agent;
@@ -39,16 +38,15 @@ pub fn configurations(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let hint = format!(
                 "change the hostPath of the DaemonSet to {read}, or the folder in the configuration of the runtime to {written}"
             );
-            Some(Problem::new(Level::Crit, text, hint))
+            Some(Problem::new("C02", Topic::Plugin, node.name, text).hint(hint))
         });
-        found.collect::<Vec<_>>()
-    });
+    Some(found.collect())
 }
 
 /// Whether the runtime sees a configuration of this agent.
-fn has_written(context: &Context<'_>, agent: &Agent, local: &Local) -> bool {
-    let entries = context.catalogue.cnis();
-    let mut own = entries.filter(|entry| context.agents(entry).any(|other| other == agent));
+fn has_written(scene: &Scene<'_>, agent: &Agent, local: &Local) -> bool {
+    let entries = scene.catalogue.cnis();
+    let mut own = entries.filter(|entry| scene.agents(entry).any(|other| other == agent));
     own.any(|entry| {
         let mut plugins = local.configs.iter().flat_map(|config| &config.plugins);
         plugins.any(|plugin| entry.plugins.contains(&plugin.kind))
@@ -56,29 +54,25 @@ fn has_written(context: &Context<'_>, agent: &Agent, local: &Local) -> bool {
 }
 
 /// C02: the runtime does not find a plugin, or cannot run it. It reports the network as ready anyway.
-pub fn plugins(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C02", findings, |node| {
-        let local = node.local;
-        let plugins = current(local).into_iter().flat_map(|config| &config.plugins);
-        let programs = plugins.flat_map(|plugin| plugin.programs().chain(delegates(context, plugin)));
-        programs
-            .filter_map(|program| unusable(context, node, program))
-            .collect::<Vec<_>>()
-    });
+pub fn plugins(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let local = node.local;
+    let plugins = current(local).into_iter().flat_map(|config| &config.plugins);
+    let programs = plugins.flat_map(|plugin| plugin.programs().chain(delegates(scene, plugin)));
+    Some(programs.filter_map(|program| unusable(scene, node, program)).collect())
 }
 
 /// The plugins that a plugin calls, unless its configuration names others.
-fn delegates<'a>(context: &Context<'a>, plugin: &Plugin) -> Vec<&'a str> {
+fn delegates<'a>(scene: &Scene<'a>, plugin: &Plugin) -> Vec<&'a str> {
     let settings: serde_json::Value = serde_json::from_str(&plugin.raw).unwrap_or_default();
     let is_default = settings["delegate"]["type"].is_null() && plugin.ipam.is_none();
-    let callers = context
+    let callers = scene
         .catalogue
         .cnis()
         .filter(|entry| is_default && entry.plugins.contains(&plugin.kind));
     callers.flat_map(|entry| &entry.delegates).map(String::as_str).collect()
 }
 
-fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Problem> {
+fn unusable(scene: &Scene<'_>, node: &Node<'_>, program: &str) -> Option<Problem> {
     let local = node.local;
     let folders = &local.runtime.plugin_folders;
     let first = folders.first().filter(|_| local.plugin_files.is_some())?;
@@ -86,37 +80,39 @@ fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Pro
     let (text, hint) = match local.plugin_file(program) {
         Some((path, file)) if file.size == 0 && !file.is_folder => (
             format!("the CNI plugin {path} is empty"),
-            "free disk space on the node, then restart the pod of the CNI there: it installs the plugin again"
-                .to_owned(),
+            say("free disk space on the node").then(restart_agent(
+                scene,
+                node.name,
+                "the CNI",
+                "installs the plugin again",
+            )),
         ),
         Some((path, file)) if !file.is_executable => (
             format!("the CNI plugin {path} is not executable"),
-            format!("on node NODE, as root: '{}'", command("chmod 755", [path.as_str()])),
+            on_node(node.name, command("chmod 755", [path.as_str()])),
         ),
         Some((path, _)) => (
             format!("the CNI plugin {path} does not run: {}", error(&path)?),
-            "restart the pod of the CNI on node NODE: it installs its plugin again; replace others with those of the \
-             package containernetworking-plugins"
-                .to_owned(),
+            restart_agent(scene, node.name, "the CNI", "installs its plugin again")
+                .and("replace other plugins with those of the package containernetworking-plugins"),
         ),
         None => {
             let mut others = local.programs.iter().filter_map(|path| path.rsplit_once('/'));
             if let Some((folder, _)) = others.find(|(_, name)| *name == program) {
                 let text = format!("the CNI plugins are in {folder}, but the runtime looks for them in {first}");
-                context.offer("C02", node.name, link_plugins(local, folder, first));
                 let link = format!(
                     "{} && cp -sn {}/* {}",
                     command("mkdir -p", [first.as_str()]),
                     quoted(folder),
                     quoted(first)
                 );
-                return Some(Problem::new(
-                    Level::Crit,
-                    text,
-                    format!("on node NODE, as root: '{link}'"),
-                ));
+                return Some(
+                    Problem::new("C02", Topic::Plugin, node.name, text)
+                        .hint(on_node(node.name, &link))
+                        .repaired_by(Some(link_plugins(local, folder, first))),
+                );
             }
-            let mut agents = context
+            let mut agents = scene
                 .cluster
                 .agents
                 .iter()
@@ -130,34 +126,32 @@ fn unusable(context: &Context<'_>, node: &Node<'_>, program: &str) -> Option<Pro
                 format!("the CNI plugin {program} is not in {first}{elsewhere}"),
                 match (
                     elsewhere.is_empty(),
-                    context
+                    scene
                         .catalogue
                         .cnis()
                         .any(|entry| entry.plugins.iter().any(|own| own == program)),
                 ) {
-                    (false, true) => format!(
+                    (false, true) => say(format!(
                         "change the hostPath of the DaemonSet to {first}, or the folder in the configuration of the runtime"
-                    ),
-                    (true, true) => "restart the pod of the CNI on the node: it installs its plugin".to_owned(),
-                    (_, false) => {
-                        "install the package kubernetes-cni or containernetworking-plugins on node NODE".to_owned()
-                    }
+                    )),
+                    (true, true) => restart_agent(scene, node.name, "the CNI", "installs its plugin"),
+                    (_, false) => say("install the package kubernetes-cni or containernetworking-plugins there"),
                 },
             )
         }
     };
-    Some(Problem::new(Level::Crit, text, hint))
+    Some(Problem::new("C02", Topic::Plugin, node.name, text).hint(hint))
 }
 
 /// Links follow the updates of the plugins.
-fn link_plugins(local: &Local, from: &str, to: &str) -> Fix {
+fn link_plugins(local: &Local, from: &str, to: &str) -> Remedy {
     let programs = local
         .programs
         .iter()
         .filter_map(|path| path.strip_prefix(from)?.strip_prefix('/'));
     let missing = programs.filter(|name| local.plugin_file(name).is_none());
     let pairs: String = missing.map(|name| format!("{from}/{name}\0{to}/{name}\0")).collect();
-    Fix::OnNode {
+    Remedy::OnNode {
         text: format!("link the CNI plugins of {from} into {to}"),
         batches: vec![Batch::new(Tool::Link, pairs.clone())],
         undo: vec![Batch::new(Tool::Unlink, pairs)],
@@ -165,17 +159,15 @@ fn link_plugins(local: &Local, from: &str, to: &str) -> Fix {
 }
 
 /// C26: nothing in the folder of plugins can run.
-pub(crate) fn no_exec(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C26", findings, |node| {
-        let local = node.local;
-        let folder = local.runtime.plugin_folders.iter().find(|folder| {
-            let options = local.mounts.get(folder.as_str());
-            options.is_some_and(|options| options.split(',').any(|option| option == "noexec"))
-        })?;
-        let text = format!("{folder} is mounted with noexec, so no CNI plugin can run");
-        let hint = "remove noexec from the mount in /etc/fstab, and mount it again";
-        Some(Problem::new(Level::Crit, text, hint))
-    });
+pub fn no_exec(_: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let local = node.local;
+    let folder = local.runtime.plugin_folders.iter().find(|folder| {
+        let options = local.mounts.get(folder.as_str());
+        options.is_some_and(|options| options.split(',').any(|option| option == "noexec"))
+    })?;
+    let text = format!("{folder} is mounted with noexec, so no CNI plugin can run");
+    let hint = "remove noexec from the mount in /etc/fstab, and mount it again";
+    Some(Problem::new("C26", Topic::Plugin, node.name, text).hint(hint))
 }
 
 #[cfg(test)]

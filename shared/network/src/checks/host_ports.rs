@@ -2,17 +2,16 @@
 
 use std::{borrow::Cow, collections::BTreeSet};
 
-use upkeep::ui::list;
+use upkeep::{finding::Severity, hint::on_node, ui::list};
 
-use super::{
-    Fix,
-    context::{Context, Problem},
-};
+use super::{Node, Scene};
 use crate::{
     decide::{Claim, Item, claim, plan},
     facts::{Local, Rule},
+    problem::Problem,
+    remedy::Remedy,
+    topic::Topic,
 };
-use upkeep::finding::{Finding, Level};
 
 /// The chain of the portmap plugin. Its rules jump to one chain for each pod.
 const CHAIN: &str = "CNI-HOSTPORT-DNAT";
@@ -20,38 +19,39 @@ const CHAIN: &str = "CNI-HOSTPORT-DNAT";
 const SHOWN: usize = 5;
 
 /// C19: see above.
-pub fn dead(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C19", findings, |node| {
-        let local = node.local;
-        // Without an answer of the runtime, all sandboxes seem to be missing.
-        if local.runtime.version.is_empty() || local.runtime.sandboxes.is_empty() {
-            return None;
-        }
-        let rules = local.tables.iter().flat_map(|table| &table.rules);
-        let dead = rules.filter(|rule| rule.chain == CHAIN && is_dead(context, local, rule));
-        let ports = dead.filter_map(|rule| rule.option("--dports").or_else(|| rule.option("--dport")));
-        let ports: Vec<Cow<'_, str>> = ports.collect();
-        let ports: BTreeSet<&str> = ports.iter().flat_map(|ports| ports.split(',')).collect();
-        (!ports.is_empty()).then(|| {
-            context.offer("C19", node.name, delete_rules(context, local, &list(&ports, SHOWN)));
-            let text = format!(
-                "connections to host ports of removed pods still go to their old addresses: {}",
-                list(&ports, SHOWN)
-            );
-            let hint = format!("on node NODE, as root: 'iptables -t nat -L {CHAIN} -n --line-numbers' shows the rules");
-            Problem::new(Level::Warn, text, hint)
-        })
-    });
+pub fn dead(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let local = node.local;
+    // Without an answer of the runtime, all sandboxes seem to be missing.
+    if local.runtime.version.is_empty() || local.runtime.sandboxes.is_empty() {
+        return None;
+    }
+    let rules = local.tables.iter().flat_map(|table| &table.rules);
+    let dead = rules.filter(|rule| rule.chain == CHAIN && is_dead(scene, local, rule));
+    let ports = dead.filter_map(|rule| rule.option("--dports").or_else(|| rule.option("--dport")));
+    let ports: Vec<Cow<'_, str>> = ports.collect();
+    let ports: BTreeSet<&str> = ports.iter().flat_map(|ports| ports.split(',')).collect();
+    (!ports.is_empty()).then(|| {
+        let text = format!(
+            "connections to host ports of removed pods still go to their old addresses: {}",
+            list(&ports, SHOWN)
+        );
+        let hint =
+            on_node(node.name, format!("iptables -t nat -L {CHAIN} -n --line-numbers")).prefixed("to see the rules");
+        Problem::new("C19", Topic::Other, node.name, text)
+            .severity(Severity::Warning)
+            .hint(hint)
+            .repaired_by(Some(delete_rules(scene, local, &list(&ports, SHOWN))))
+    })
 }
 
 /// There is no undo: a rule that leads to no pod does only harm.
-fn delete_rules(context: &Context<'_>, local: &Local, ports: &str) -> Fix {
+fn delete_rules(scene: &Scene<'_>, local: &Local, ports: &str) -> Remedy {
     let mut items: Vec<Item> = Vec::new();
     for table in &local.tables {
         for rule in table
             .rules
             .iter()
-            .filter(|rule| rule.chain == CHAIN && is_dead(context, local, rule))
+            .filter(|rule| rule.chain == CHAIN && is_dead(scene, local, rule))
         {
             items.push(Item::Rule(table.id.clone(), rule.clone()));
             items.extend(
@@ -69,10 +69,10 @@ fn delete_rules(context: &Context<'_>, local: &Local, ports: &str) -> Fix {
         })
         .collect();
     let plan = plan::rules(
-        &claim::Context::new(local, context.cluster, context.catalogue),
+        &claim::Context::new(local, scene.cluster, scene.catalogue),
         &Vec::from_iter(&claims),
     );
-    Fix::OnNode {
+    Remedy::OnNode {
         text: format!("delete the rules of removed pods for the host ports {ports}"),
         batches: [plan.switch_off, plan.remove].concat(),
         undo: Vec::new(),
@@ -81,13 +81,13 @@ fn delete_rules(context: &Context<'_>, local: &Local, ports: &str) -> Fix {
 
 /// Whether the sandbox in the comment does not exist: `dnat name: "k8s-pod-network" id: "0123"`. Containers of Podman and
 /// nerdctl have such rules too, but not in a network of a CNI.
-fn is_dead(context: &Context<'_>, local: &Local, rule: &Rule) -> bool {
+fn is_dead(scene: &Scene<'_>, local: &Local, rule: &Rule) -> bool {
     let mut found = rule.comments().filter_map(|comment| {
         let (network, rest) = comment.strip_prefix("dnat name: \"")?.split_once("\" id: \"")?;
         Some((network.to_owned(), rest.strip_suffix('"')?.to_owned()))
     });
     found.next().is_some_and(|(network, id)| {
-        let mut cnis = context.catalogue.cnis().flat_map(|entry| &entry.networks);
+        let mut cnis = scene.catalogue.cnis().flat_map(|entry| &entry.networks);
         let mut sandboxes = local.runtime.sandboxes.iter();
         cnis.any(|own| *own == network) && !sandboxes.any(|sandbox| sandbox.id == id)
     })

@@ -1,297 +1,290 @@
-//! C16 and C20: settings of the node that stop or delete what a CNI needs.
+//! C16: kernel settings and modules, and the file that would bring a wrong value back.
 
-use ipnet::IpNet;
-use upkeep::finding::{Finding, Level};
+mod needs;
 
-use super::context::{Context, Problem};
+use std::collections::BTreeMap;
+
+use upkeep::{
+    finding::Severity,
+    hint::{Hints, on_node},
+};
+use upkeep_node::health::methods::full_table;
+
+use self::needs::KernelSetting;
+use super::{
+    Node, Scene,
+    modprobe::{Ban, bans},
+    mtu::overhead,
+};
 use crate::{
-    decide::{Claim, Item, configs::current},
-    facts::{Backend, Family, Local, Table},
+    facts::{Component, HostFacts, Link, traffic::internal_ip},
+    problem::Problem,
+    remedy::{KernelStep, Remedy, dotted},
+    topic::Topic,
 };
 
-/// A setting of the kernel that the CNI of a node needs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct KernelSetting {
-    /// `net.ipv4.ip_forward`.
-    pub name: &'static str,
-    /// The value that does harm.
-    pub wrong: &'static str,
-    /// The value that it needs.
-    pub right: &'static str,
-    /// What the wrong one does.
-    pub effect: &'static str,
-    /// How urgent that is.
-    pub level: Level,
+/// Its name sorts after those that begin with a number, and after `k8s.conf`.
+const OWN_FILE: &str = "/etc/sysctl.d/zz-pod-network.conf";
+/// `sysctl --system` reads it after all others. systemd reads it only through a link.
+const LAST_FILE: &str = "/etc/sysctl.conf";
+const FORWARD: &str = "net/ipv4/ip_forward";
+const MODULE: &str = "br_netfilter";
+
+/// A line of a file of sysctl.
+struct Assignment<'a> {
+    file: &'a str,
+    line: usize,
+    value: &'a str,
 }
 
-const FORWARDING: KernelSetting = KernelSetting {
-    name: "net.ipv4.ip_forward",
-    wrong: "0",
-    right: "1",
-    effect: "the kernel forwards no packets to or from pods",
-    level: Level::Crit,
-};
-const BRIDGE_FILTER: KernelSetting = KernelSetting {
-    name: "net.bridge.bridge-nf-call-iptables",
-    wrong: "0",
-    right: "1",
-    effect: "pods cannot connect to Services whose pods are on the same node",
-    level: Level::Warn,
-};
-const REVERSE_PATH: KernelSetting = KernelSetting {
-    name: "net.ipv4.conf.all.rp_filter",
-    wrong: "1",
-    right: "0",
-    effect: "the kernel drops packets of pods that Cilium routes",
-    level: Level::Warn,
-};
-
-impl KernelSetting {
-    /// Those that the CNI configuration of a node needs.
-    pub fn needed(local: &Local) -> Vec<Self> {
-        let plugins = current(local)
-            .map(|config| config.plugins.as_slice())
-            .unwrap_or_default();
-        let has = |kind: &str| plugins.iter().any(|plugin| plugin.kind == kind);
-        let all = [
-            (FORWARDING, !plugins.is_empty()),
-            (BRIDGE_FILTER, has("bridge") || has("flannel")),
-            (REVERSE_PATH, has("cilium-cni")),
-        ];
-        all.into_iter()
-            .filter_map(|(setting, is_needed)| is_needed.then_some(setting))
-            .collect()
+/// In the order in which they are applied.
+fn assignments<'a>(host: &'a HostFacts, name: &str) -> Vec<Assignment<'a>> {
+    let mut files: BTreeMap<(bool, Option<&str>), &(String, String)> = BTreeMap::new();
+    for entry in &host.sysctl_files {
+        files
+            .entry((entry.0 == LAST_FILE, entry.0.rsplit('/').next()))
+            .or_insert(entry);
     }
-
-    /// The text of its finding, if the node has the wrong value.
-    pub fn problem(&self, local: &Local) -> Option<String> {
-        let Self {
-            name, wrong, effect, ..
-        } = self;
-        (local.sysctls.get(*name)? == wrong).then(|| format!("{effect}: {name} is {wrong}"))
-    }
-}
-
-/// C16: the kernel does not forward packets of pods, or not through the rules of kube-proxy.
-pub fn forwarding(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C16", findings, |node| {
-        let problems = KernelSetting::needed(node.local).into_iter().filter_map(|setting| {
-            let hint: String = format!(
-                "until the next boot, on node NODE, as root: 'sysctl -w {}={}'",
-                setting.name, setting.right
-            );
-            Some(Problem::new(setting.level, setting.problem(node.local)?, hint))
-        });
-        problems.collect::<Vec<_>>()
-    });
-}
-
-/// C16: the policy of FORWARD drops the packets of pods, because no rule accepts them. Docker sets this policy.
-pub(crate) fn forward_policy(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C16", findings, |node| {
-        let local = node.local;
-        // Without a CNI there are no pods.
-        current(local)?;
-        let is_filter = |table: &&Table| table.id.name == "filter" && table.id.family == Family::V4;
-        let mut tables = local.tables.iter().filter(is_filter);
-        let closed = tables.find(|table| {
-            let mut chains = table.chains.iter();
-            let policy = chains
-                .find(|chain| chain.name == "FORWARD")
-                .and_then(|chain| chain.policy.as_deref());
-            policy == Some("DROP") && !table.is_incompatible && !accepts_pods(context, local, table)
-        })?;
-        let program = match closed.id.backend {
-            Backend::Legacy => "iptables-legacy",
-            Backend::Nft => "iptables-nft",
-        };
-        let text = "the policy of the chain FORWARD is DROP, and no rule accepts packets of pods";
-        let hint = format!("on node NODE, as root: '{program} -P FORWARD ACCEPT'");
-        Some(Problem::new(Level::Warn, text, hint))
-    });
-}
-
-/// The chain of the kernel, and those for rules of users that Docker and ufw call from there.
-const FORWARD: [&str; 3] = ["FORWARD", "DOCKER-USER", "ufw-user-forward"];
-
-/// Whether FORWARD has a rule of a CNI, or one that accepts all packets, a range of pods, or a link of pods.
-fn accepts_pods(context: &Context<'_>, local: &Local, table: &Table) -> bool {
-    let is_of_pods = |link: &str| {
-        let mut plugins = local.configs.iter().flat_map(|config| &config.plugins);
-        let mut links = context.catalogue.cnis().flat_map(|entry| &entry.links);
-        plugins.any(|plugin| plugin.bridge.as_deref() == Some(link)) || links.any(|own| own.name.matches(link))
+    let is_meant = |key: &str| {
+        let key: String = key.trim().trim_start_matches('-').replace('.', "/");
+        key == name.replace('.', "/") || (name == FORWARD && key == "net/ipv4/conf/all/forwarding")
     };
-    let mut rules = table.rules.iter().filter(|rule| FORWARD.contains(&rule.chain.as_str()));
-    rules.any(|rule| {
-        let target = rule.target().unwrap_or_default();
-        let mut chains = context.catalogue.cnis().flat_map(|entry| &entry.chains);
-        let mut pools = context.cluster.pools.iter();
-        let is_for_pods = ["-i", "-o"]
-            .iter()
-            .any(|option| rule.option(option).is_some_and(|link| is_of_pods(&link)))
-            || pools.any(|pool| rule.args().any(|arg| covers(&arg, pool)))
-            || rule.args().count() == 2;
-        // The firewall plugin has the chain CNI-FORWARD.
-        target == "CNI-FORWARD" || chains.any(|chain| chain.matches(&target)) || (target == "ACCEPT" && is_for_pods)
-    })
-}
-
-fn covers(cidr: &str, pool: &str) -> bool {
-    match (cidr.parse::<IpNet>(), pool.parse::<IpNet>()) {
-        (Ok(cidr), Ok(pool)) => cidr.contains(&pool),
-        _ => false,
-    }
-}
-
-/// C16: firewalld deletes rules of other programs when it reloads.
-pub fn firewalld(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C16", findings, |node| {
-        let local = node.local;
-        let runs = local
-            .processes
-            .iter()
-            .any(|process| process.name == "firewalld" && !process.is_in_pod);
-        (runs && current(local).is_some()).then(|| {
-            let text =
-                "firewalld runs: a reload deletes the rules for host ports of pods, and its zones can block pods";
-            let hint =
-                "allow the ports and links of the CNI in firewalld; after a reload, restart the pods that have host ports";
-            Problem::new(Level::Info, text, hint)
+    let each = files.into_values().flat_map(|(file, text)| {
+        text.lines().zip(1..).filter_map(|(text, line)| {
+            let (_, value) = text.split_once('=').filter(|(key, _)| is_meant(key))?;
+            Some(Assignment {
+                file,
+                line,
+                value: value.split_whitespace().next()?,
+            })
         })
     });
+    each.collect()
 }
 
-/// C20: systemd-networkd deletes routing rules and routes of other programs when it restarts.
-pub fn networkd(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    const CASES: [(&str, &str); 2] = [
-        ("ManageForeignRoutingPolicyRules", "routing rules"),
-        ("ManageForeignRoutes", "routes"),
-    ];
-    context.each_node("C20", findings, |node| {
-        if node.local.has_failed("systemd-analyze", "cat-config") {
-            return None;
+/// Adds the steps that set a value now, and after each boot.
+fn corrected(mut problem: Problem, host: &HostFacts, name: &str, right: &str, mut steps: Vec<KernelStep>) -> Problem {
+    let old: String = host.kernel.get(name).map_or(right, String::as_str).to_owned();
+    // A module that is not loaded has no value yet.
+    if old != right || !steps.is_empty() {
+        steps.push(KernelStep::Set {
+            name: name.to_owned(),
+            old,
+            new: right.to_owned(),
+        });
+    }
+    let mut all: Vec<Assignment<'_>> = assignments(host, name);
+    if let Some(winner) = all.last_mut().filter(|winner| winner.value != right) {
+        problem.details.push(format!(
+            "{}:{} sets it to {}, and wins over all other files",
+            winner.file, winner.line, winner.value
+        ));
+        // An update of its package would undo the edit of another file.
+        if winner.file.starts_with("/etc/") {
+            steps.push(KernelStep::Edit {
+                file: winner.file.to_owned(),
+                line: winner.line,
+                old: winner.value.to_owned(),
+                new: right.to_owned(),
+            });
+            winner.value = right;
         }
-        let settings = node.local.networkd.as_ref()?;
-        let has = |what: &str| {
-            let entry = |claim: &Claim| context.catalogue.entry(&claim.cni);
-            let is_used = |claim: &&Claim| entry(claim).is_some_and(|entry| !context.is_removed(node, entry));
-            node.claims.iter().filter(is_used).any(|claim| match &claim.item {
-                Item::PolicyRule(_) => what == "routing rules",
-                Item::Route(_) => what == "routes",
-                _ => false,
-            })
+    }
+    let is_of_interface: bool = name.contains("/conf/") && !name.contains("/all/");
+    if all
+        .iter()
+        .rfind(|one| one.file != LAST_FILE)
+        .map_or(!is_of_interface, |at_boot| at_boot.value != right)
+    {
+        steps.push(KernelStep::Append {
+            file: OWN_FILE,
+            text: format!("{}={right}", dotted(name)),
+        });
+    }
+    advised(problem, host, steps)
+}
+
+/// Somebody has forbidden a module on purpose, so only a person lifts that.
+fn advised(mut problem: Problem, host: &HostFacts, steps: Vec<KernelStep>) -> Problem {
+    let bans: Vec<Ban<'_>> = match steps.first() {
+        Some(KernelStep::Load(module)) => bans(host, module),
+        _ => Vec::new(),
+    };
+    problem.details.splice(..0, bans.iter().map(Ban::text));
+    let commands = bans
+        .iter()
+        .map(Ban::command)
+        .chain(steps.iter().map(KernelStep::command));
+    let hint: Hints = on_node(&problem.node, Vec::from_iter(commands).join(" && "));
+    problem
+        .hint(hint)
+        .repaired_by(bans.is_empty().then_some(Remedy::Kernel(steps)))
+}
+
+pub fn settings(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let each = KernelSetting::needed(node.local).into_iter().filter_map(|setting| {
+        let (name, topic): (String, Topic) = (setting.name.replace('.', "/"), setting.topic);
+        // Without its files, only the value can be corrected, and no repair would last.
+        if !node.host.kernel.contains_key(FORWARD) {
+            let step: Hints = on_node(node.name, format!("sysctl -w {}={}", setting.name, setting.right));
+            let problem = Problem::new("C16", topic, node.name, setting.problem(node.local)?);
+            return Some(
+                problem
+                    .severity(setting.severity)
+                    .hint(step.prefixed("until the next boot")),
+            );
+        }
+        let lacks_module: bool = topic == Topic::BridgeFilter
+            && !node.host.kernel.contains_key(&name)
+            && scene.pod(node.name, Component::Proxy).is_some();
+        let (text, steps): (String, Vec<KernelStep>) = match lacks_module {
+            true => (
+                format!("{}: the module {MODULE} is not loaded", setting.effect),
+                vec![
+                    KernelStep::Load(MODULE),
+                    KernelStep::Append {
+                        file: "/etc/modules-load.d/pod-network.conf",
+                        text: MODULE.to_owned(),
+                    },
+                ],
+            ),
+            false => match setting.problem(node.local) {
+                Some(text) => (text, Vec::new()),
+                None => return returning(node, &setting, &name),
+            },
         };
-        // The default is yes.
-        let is_off = |name: &str| {
-            let value = settings.get(name).map(|value| value.to_ascii_lowercase());
-            value.is_some_and(|value| ["no", "false", "off", "0"].contains(&value.as_str()))
-        };
-        let (name, what) = CASES.into_iter().find(|(name, what)| has(what) && !is_off(name))?;
-        let text = format!("systemd-networkd deletes the {what} of the CNI when it restarts");
-        let hint = format!(
-            "set {name}=no in the section [Network] of /etc/systemd/networkd.conf; systemd-networkd uses it from its next \
-             restart"
-        );
-        // Each Ubuntu server begins with this setting, and nothing is lost yet. Other checks find what is missing.
-        Some(Problem::new(Level::Info, text, hint))
+        Some(corrected(
+            Problem::new("C16", topic, node.name, text).severity(setting.severity),
+            node.host,
+            &name,
+            setting.right,
+            steps,
+        ))
     });
+    Some(each.collect())
+}
+
+/// The value is right now, for example because a new pod has turned forwarding on, but a file would change it again.
+fn returning(node: &Node<'_>, setting: &KernelSetting, name: &str) -> Option<Problem> {
+    // Cilium writes a file of its own against the defaults of distributions for rp_filter.
+    assignments(node.host, name)
+        .last()
+        .filter(|winner| winner.value == "0" && setting.right == "1")?;
+    let text: String = format!(
+        "{} is 1 now, but a file sets it to 0 at the next boot or reload",
+        setting.name
+    );
+    let problem = Problem::new("C16", Topic::Other, node.name, text).severity(Severity::Warning);
+    Some(corrected(problem, node.host, name, setting.right, Vec::new()))
+}
+
+/// The setting of one interface wins over `ip_forward`.
+pub fn interfaces(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    scene
+        .only_cni(node, Component::Flannel)
+        .or(scene.only_cni(node, Component::Calico))?;
+    node.host.kernel.get(FORWARD).filter(|value| *value == "1")?;
+    let uplink: Option<&Link> = node
+        .object
+        .and_then(internal_ip)
+        .and_then(|address| node.link_with(address));
+    let of_pods: Vec<&String> = scene
+        .running(node)
+        .into_iter()
+        .filter_map(|(_, address)| node.route(address)?.device.as_ref())
+        .collect();
+    let carries_pods =
+        |link: &&Link| Some(*link) == uplink || of_pods.contains(&&link.name) || overhead(link).is_some();
+    let each = node.local.links.iter().filter(carries_pods).filter_map(|link| {
+        let name: String = format!("net/ipv4/conf/{}/forwarding", link.name);
+        node.host.kernel.get(&name).filter(|value| *value == "0")?;
+        let text: String = format!(
+            "the kernel forwards no packets from {}: {} is 0",
+            link.name,
+            dotted(&name)
+        );
+        Some(corrected(
+            Problem::new("C16", Topic::Forwarding, node.name, text),
+            node.host,
+            &name,
+            "1",
+            Vec::new(),
+        ))
+    });
+    Some(each.collect())
+}
+
+/// The kernel first gives up entries without an answer, so a full table need not drop packets yet.
+pub fn conntrack(_: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let value = |name: &str| {
+        node.host
+            .kernel
+            .get(&format!("net/netfilter/nf_conntrack_{name}"))?
+            .parse::<u32>()
+            .ok()
+    };
+    // A kernel without the module has no table.
+    let table: Option<(u32, u32)> = value("count").zip(value("max"));
+    let full = table
+        .filter(|(count, most)| *most > 0 && *count >= most - most / 50)
+        .map(|(count, most)| {
+            let (text, hint): (String, Hints) = full_table(node.name, count, most);
+            Problem::new("C16", Topic::Forwarding, node.name, text)
+                .severity(Severity::Warning)
+                .hint(hint)
+        });
+    Some(Vec::from_iter(full))
 }
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
-
-    use super::{
-        super::testing::{Case, agent, local, table, with_calico, with_flannel},
-        *,
-    };
-    use crate::facts::{Agent, PolicyRule, Process};
-
-    fn with_setting(mut local: Local, name: &str, value: &str) -> Vec<(Level, String)> {
-        local.sysctls.insert(name.to_owned(), value.to_owned());
-        let found = Case::of(local).found("C16").into_iter();
-        found.map(|finding| (finding.level, finding.evidence)).collect()
-    }
+    use super::*;
 
     #[test]
-    fn c16_settings_of_the_kernel() {
-        let forward = "net.ipv4.ip_forward";
-        assert_eq!(
-            with_setting(with_calico(), forward, "0"),
-            [(
-                Level::Crit,
-                "node node1: the kernel forwards no packets to or from pods: net.ipv4.ip_forward is 0".to_owned()
-            )]
+    fn the_step_corrects_the_file_that_wins() {
+        let (on, off) = (
+            "net.ipv4.ip_forward = 1",
+            "#net.ipv4.ip_forward=1\nnet/ipv4/conf/all/forwarding=0",
         );
-        assert!(with_setting(with_calico(), forward, "1").is_empty());
-        assert!(with_setting(local(), forward, "0").is_empty(), "no CNI");
-        let bridge = "net.bridge.bridge-nf-call-iptables";
-        assert_eq!(with_setting(with_flannel(), bridge, "0").len(), 1);
-        assert!(
-            with_setting(with_calico(), bridge, "0").is_empty(),
-            "Calico has no bridge"
-        );
-    }
-
-    #[test]
-    fn c16_the_policy_of_docker() {
-        let found = |rules: &[&str]| {
-            let mut local = with_flannel();
-            let lines: Vec<&str> = [":FORWARD DROP"].iter().chain(rules).copied().collect();
-            local.tables = vec![table(Backend::Nft, "filter", &lines)];
-            Case::of(local).found("C16")
-        };
-        assert_eq!(
-            found(&["-A FORWARD -j DOCKER-USER"])[0].hint.as_deref(),
-            Some("on node node1, as root: 'iptables-nft -P FORWARD ACCEPT'")
-        );
-        assert!(found(&["-A FORWARD -j FLANNEL-FWD"]).is_empty());
-        assert!(found(&["-A FORWARD -i cni0 -j ACCEPT"]).is_empty());
-        assert!(found(&["-A FORWARD -j DOCKER-USER", "-A DOCKER-USER -i cni0 -j ACCEPT"]).is_empty());
-    }
-
-    #[test]
-    fn c16_firewalld() {
-        let mut local = with_calico();
-        assert!(Case::of(local.clone()).found("C16").is_empty());
-        local.processes = vec![Process {
-            name: "firewalld".to_owned(),
-            ..Process::default()
-        }];
-        assert_eq!(Case::of(local).found("C16")[0].level, Level::Info);
-    }
-
-    #[test]
-    fn c20_networkd_deletes_rules() {
-        let mut local = with_calico();
-        local.policy_rules = vec![PolicyRule {
-            family: Family::V4,
-            priority: 9,
-            table: "2004".to_owned(),
-            text: "from all fwmark 0x200/0xf00 lookup 2004".to_owned(),
-        }];
-        let found = |networkd: Option<BTreeMap<String, String>>, agents: Vec<Agent>| {
-            let local = Local {
-                networkd,
-                ..local.clone()
+        for (files, edited, is_added) in [
+            (
+                vec![("/etc/sysctl.d/k8s.conf", on), (LAST_FILE, off)],
+                Some(LAST_FILE),
+                false,
+            ),
+            (
+                vec![("/etc/sysctl.d/k8s.conf", on), ("/etc/sysctl.d/60-safe.conf", off)],
+                None,
+                false,
+            ),
+            (
+                vec![("/etc/sysctl.d/a.conf", off), ("/lib/sysctl.d/a.conf", on)],
+                Some("/etc/sysctl.d/a.conf"),
+                false,
+            ),
+            (vec![("/lib/sysctl.d/a.conf", off)], None, true),
+            (vec![], None, true),
+        ] {
+            let host = HostFacts {
+                sysctl_files: files
+                    .iter()
+                    .map(|(file, text)| ((*file).to_owned(), (*text).to_owned()))
+                    .collect(),
+                ..HostFacts::default()
             };
-            let mut case = Case::of(local);
-            case.cluster.agents = agents;
-            case.found("C20")
-        };
-        let cilium = || vec![agent("cilium")];
-        assert!(
-            found(Some(BTreeMap::new()), cilium())[0]
-                .evidence
-                .contains("deletes the routing rules")
-        );
-        assert_eq!(found(Some(BTreeMap::new()), cilium())[0].level, Level::Info);
-        assert!(found(None, cilium()).is_empty(), "it does not run");
-        assert!(
-            found(Some(BTreeMap::new()), Vec::new()).is_empty(),
-            "Cilium was removed"
-        );
-        let off = [("ManageForeignRoutingPolicyRules".to_owned(), "no".to_owned())];
-        assert!(found(Some(BTreeMap::from(off)), cilium()).is_empty());
+            let hint: String = corrected(
+                Problem::new("C16", Topic::Forwarding, "w1", ""),
+                &host,
+                FORWARD,
+                "1",
+                Vec::new(),
+            )
+            .hint
+            .to_string();
+            let file: Option<&str> = hint
+                .split_once("2s/=.*/= 1/\" ")
+                .map(|(_, file)| file.trim_end_matches('\''));
+            assert_eq!((file, hint.contains(OWN_FILE)), (edited, is_added), "{hint}");
+        }
     }
 }

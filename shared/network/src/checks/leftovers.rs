@@ -2,10 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::finding::{Finding, Level};
+use upkeep::{finding::Severity, hint::on_node};
 
-use super::context::{Context, Problem};
-use crate::decide::{Item, configs::current};
+use super::{Node, Scene};
+use crate::{
+    decide::{Item, configs::current},
+    problem::Problem,
+    topic::Topic,
+};
 
 /// The kind of an item, for a list.
 fn kind(item: &Item) -> &'static str {
@@ -20,77 +24,85 @@ fn kind(item: &Item) -> &'static str {
 }
 
 /// C08: items on nodes.
-pub fn items(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C08", findings, |node| {
-        let mut kinds: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for claim in &node.claims {
-            kinds.entry(&claim.cni).or_default().insert(kind(&claim.item));
-        }
-        let removed = kinds.into_iter().filter_map(|(name, kinds)| {
-            let entry = context.catalogue.entry(name)?;
-            context.is_removed(node, entry).then_some((entry, kinds))
-        });
-        let problems = removed.map(|(entry, kinds)| {
-            let kinds: Vec<&str> = kinds.into_iter().collect();
-            let text = format!("{} was removed, but left {}", entry.title, kinds.join(", "));
-            // Without links and rules, files change no packets.
-            let level = match kinds.as_slice() {
-                ["files"] => Level::Info,
-                _ => Level::Warn,
-            };
-            Problem::new(level, text, context.remedy(entry))
-        });
-        problems.collect::<Vec<_>>()
+pub fn items(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let mut kinds: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for claim in &node.claims {
+        kinds.entry(&claim.cni).or_default().insert(kind(&claim.item));
+    }
+    let removed = kinds.into_iter().filter_map(|(name, kinds)| {
+        let entry = scene.catalogue.entry(name)?;
+        scene.is_removed(node, entry).then_some((entry, kinds))
     });
+    let problems = removed.map(|(entry, kinds)| {
+        let kinds: Vec<&str> = kinds.into_iter().collect();
+        let text = format!("{} was removed, but left {}", entry.title, kinds.join(", "));
+        // Without links and rules, files change no packets.
+        let severity = match kinds.as_slice() {
+            ["files"] => Severity::Info,
+            _ => Severity::Warning,
+        };
+        Problem::new("C08", Topic::Other, node.name, text)
+            .severity(severity)
+            .hint(scene.remedy(entry))
+    });
+    Some(problems.collect())
 }
 
 /// C08: custom resources of a CNI without a DaemonSet.
-pub fn groups(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    for entry in context.catalogue.cnis() {
-        let left = context.groups_left(entry);
+pub fn groups(scene: &Scene<'_>) -> Vec<Problem> {
+    let mut problems: Vec<Problem> = Vec::new();
+    for entry in scene.catalogue.cnis() {
+        let left = scene.groups_left(entry);
         if !left.is_empty() {
             let text = format!(
                 "{} has no DaemonSet, but its custom resources still exist: {}",
                 entry.title,
                 left.join(", ")
             );
-            findings.push(Finding::new("C08", Level::Info, text).hint(context.remedy(entry)));
+            problems.push(
+                Problem::of_cluster("C08", Topic::Other, text)
+                    .severity(Severity::Info)
+                    .hint(scene.remedy(entry)),
+            );
         }
     }
+    problems
 }
 
 /// C23: rules of a removed Flannel hide the addresses of pods from the policies of the new CNI.
-pub fn masquerade(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C23", findings, |node| {
-        let flannel = context.catalogue.entry("flannel")?;
-        let mut rules = node.local.tables.iter().flat_map(|table| &table.rules);
-        let is_active =
-            rules.any(|rule| rule.chain == "POSTROUTING" && rule.target().as_deref() == Some("FLANNEL-POSTRTG"));
-        let has_successor = current(node.local).is_some_and(|config| !context.is_leftover(node, config));
-        (is_active && has_successor && context.is_removed(node, flannel)).then(|| {
-            let text = "rules of the removed Flannel replace the addresses of pods, so that network policies drop their packets";
-            let hint = "on node NODE, as root: 'iptables -t nat -D POSTROUTING -m comment --comment \"flanneld masq\" -j \
-                        FLANNEL-POSTRTG'";
-            Problem::new(Level::Warn, text, hint)
-        })
-    });
+pub fn masquerade(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let flannel = scene.catalogue.entry("flannel")?;
+    let mut rules = node.local.tables.iter().flat_map(|table| &table.rules);
+    let is_active =
+        rules.any(|rule| rule.chain == "POSTROUTING" && rule.target().as_deref() == Some("FLANNEL-POSTRTG"));
+    let has_successor = current(node.local).is_some_and(|config| !scene.is_leftover(node, config));
+    (is_active && has_successor && scene.is_removed(node, flannel)).then(|| {
+        let text =
+            "rules of the removed Flannel replace the addresses of pods, so that network policies drop their packets";
+        let hint = on_node(
+            node.name,
+            "iptables -t nat -D POSTROUTING -m comment --comment \"flanneld masq\" -j FLANNEL-POSTRTG",
+        );
+        Problem::new("C23", Topic::Other, node.name, text)
+            .severity(Severity::Warning)
+            .hint(hint)
+    })
 }
 
 /// C25: Calico imports old reservations of host-local each time it starts, and can wait for ever.
-pub fn addresses(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub fn addresses(_: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
     const FOLDER: &str = "/var/lib/cni/networks/k8s-pod-network";
-    context.each_node("C25", findings, |node| {
-        let local = node.local;
-        let mut plugins = current(local)?.plugins.iter();
-        let has_own_ipam = plugins.any(|plugin| plugin.ipam.as_deref() == Some("calico-ipam"));
-        (has_own_ipam && local.files.contains_key(FOLDER)).then(|| {
-            let text =
-                format!("{FOLDER} is left from host-local, so the container upgrade-ipam of Calico may never end");
-            let hint =
-                format!("on node NODE, as root: 'mv {FOLDER} /root/', after the last pod from that time was deleted");
-            Problem::new(Level::Warn, text, hint)
-        })
-    });
+    let local = node.local;
+    let mut plugins = current(local)?.plugins.iter();
+    let has_own_ipam = plugins.any(|plugin| plugin.ipam.as_deref() == Some("calico-ipam"));
+    (has_own_ipam && local.files.contains_key(FOLDER)).then(|| {
+        let text = format!("{FOLDER} is left from host-local, so the container upgrade-ipam of Calico may never end");
+        let hint =
+            on_node(node.name, format!("mv {FOLDER} /root/")).prefixed("after the last pod from that time was deleted");
+        Problem::new("C25", Topic::Conflict, node.name, text)
+            .severity(Severity::Warning)
+            .hint(hint)
+    })
 }
 
 #[cfg(test)]
@@ -113,11 +125,9 @@ mod tests {
         );
         assert!(found[0].evidence.contains("links"));
         assert_eq!(
-            found[0].hint.as_deref(),
-            Some(
-                "'kubectl cni-purge flannel --nodes-only' removes the rest of Flannel; to keep Flannel, install the same \
+            found[0].hints.to_string(),
+            "to remove the rest of Flannel: 'kubectl cni-purge flannel --nodes-only'; to keep Flannel, install the same \
                  version again"
-            )
         );
         case.cluster.agents = vec![agent("kube-flannel-ds")];
         assert!(case.found("C08").is_empty());
@@ -152,10 +162,10 @@ mod tests {
             message: "cni plugin not initialized".to_owned(),
             ..PodError::default()
         }];
-        let hint = "'kubectl cni-purge calico --rescue' removes the rest of Calico, and stops the pods that use it; to keep \
+        let hint = "to remove the rest of Calico, and stop the pods that use it: 'kubectl cni-purge calico --rescue'; to keep \
                     Calico, install the same version again";
         for id in ["C08", "C09", "C10"] {
-            assert_eq!(case.found(id)[0].hint.as_deref(), Some(hint), "{id}");
+            assert_eq!(case.found(id)[0].hints.to_string(), hint, "{id}");
         }
     }
 
@@ -165,8 +175,8 @@ mod tests {
         local.files.insert("/var/lib/calico".to_owned(), File::default());
         let found = Case::of(local).found("C08");
         assert_eq!(
-            (found[0].level, found[0].evidence.as_str()),
-            (Level::Info, "node node1: Calico was removed, but left files")
+            (found[0].severity, found[0].evidence.as_str()),
+            (Severity::Info, "node node1: Calico was removed, but left files")
         );
     }
 

@@ -3,29 +3,31 @@
 use std::time::Duration;
 
 use upkeep::{
-    finding::{Finding, Level},
+    hint::{Hints, run, say},
     ui::human_duration,
 };
 
 use super::{
-    Fix,
-    context::{Context, Node, Problem},
-    services::check_proxy,
+    Node, Scene,
+    services::{self, check_proxy},
     token::restart,
 };
 use crate::{
     catalogue::Entry,
     decide::configs::used,
-    facts::{Identity, Local, Login},
+    facts::{Component, Identity, Local, Login, Pod},
+    problem::Problem,
+    remedy::Remedy,
+    topic::Topic,
 };
 
 /// Units of ages, in seconds.
 const UNITS: [u64; 3] = [86_400, 3600, 60];
 
 /// The identities of the plugins that connect new pods.
-fn identities<'a>(context: &Context<'a>, local: &'a Local) -> Vec<(&'a Entry, &'a Identity)> {
+fn identities<'a>(scene: &Scene<'a>, local: &'a Local) -> Vec<(&'a Entry, &'a Identity)> {
     let known = local.identities.iter().filter_map(|identity| {
-        let entry = context.catalogue.entry(&identity.cni)?;
+        let entry = scene.catalogue.entry(&identity.cni)?;
         let is_used = used(local).any(|plugin| entry.plugins.contains(&plugin.kind));
         is_used.then_some((entry, identity))
     });
@@ -33,23 +35,30 @@ fn identities<'a>(context: &Context<'a>, local: &'a Local) -> Vec<(&'a Entry, &'
 }
 
 /// C05: the API server refuses the plugin.
-pub fn refused(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C05", findings, |node| {
-        let identities = identities(context, node.local).into_iter();
-        let problems = identities.filter_map(|(entry, identity)| problem(context, node, entry, identity));
-        problems.collect::<Vec<_>>()
-    });
+pub fn refused(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let identities = identities(scene, node.local).into_iter();
+    let problems = identities.filter_map(|(entry, identity)| problem(scene, node, entry, identity));
+    Some(problems.collect())
 }
 
-fn problem(context: &Context<'_>, node: &Node<'_>, entry: &Entry, identity: &Identity) -> Option<Problem> {
+fn problem(scene: &Scene<'_>, node: &Node<'_>, entry: &Entry, identity: &Identity) -> Option<Problem> {
     let title = &entry.title;
-    if let (Login::NoToken(_) | Login::Invalid(_), Some(agent)) = (&identity.login, context.agents(entry).next()) {
-        context.offer("C05", node.name, Fix::Restart(agent.clone()));
+    if identity.login == Login::NotFound && awaits_agent(scene, node) {
+        let text: &str = "the Calico plugin lacks the ClusterInformation, which its agent creates when it starts";
+        return Some(Problem::new("C05", Topic::AgentFiles, node.name, text).hint("repair the agent first"));
     }
-    let renew = || renew(context, node, entry);
-    let install = || match context.is_removed(node, entry) {
-        true => context.remedy(entry),
-        false => format!("apply the manifest of the installed {title} version again: it creates what is missing"),
+    let needs_token: bool = matches!(identity.login, Login::NoToken(_) | Login::Invalid(_));
+    let remedy: Option<Remedy> = scene
+        .agents(entry)
+        .next()
+        .filter(|_| needs_token)
+        .map(|agent| Remedy::Restart(agent.clone()));
+    let renew = || renew(scene, node, entry);
+    let install = || match scene.is_removed(node, entry) {
+        true => scene.remedy(entry),
+        false => say(format!(
+            "apply the manifest of the installed {title} version again: it creates what is missing"
+        )),
     };
     let (text, hint) = match &identity.login {
         Login::Unknown | Login::Works => return None,
@@ -77,18 +86,30 @@ fn problem(context: &Context<'_>, node: &Node<'_>, entry: &Entry, identity: &Ide
         }
         Login::Locked => (
             format!("{title} is locked, so its plugin can neither start nor stop pods: datastoreReady is false"),
-            "if no update is running: 'calicoctl datastore migrate unlock'".to_owned(),
+            run("if no update is running", "calicoctl datastore migrate unlock"),
         ),
     };
-    Some(Problem::new(Level::Crit, text, hint))
+    Some(
+        Problem::new("C05", Topic::Plugin, node.name, text)
+            .hint(hint)
+            .repaired_by(remedy),
+    )
+}
+
+/// Whether the agent of Calico crashes before it has created the objects that its plugin needs. If their definitions are
+/// deleted, it is the other way round: that crashes the agent.
+fn awaits_agent(scene: &Scene<'_>, node: &Node<'_>) -> bool {
+    let crashes = |pod: &Pod| !pod.is_ready && (pod.container.has_exited || pod.container.is_retrying);
+    scene.cluster.groups.contains_key("crd.projectcalico.org")
+        && scene.pod(node.name, Component::Calico).is_some_and(crashes)
 }
 
 /// How to get the files of an agent again, or to live without them.
-pub fn renew(context: &Context<'_>, node: &Node<'_>, entry: &Entry) -> String {
-    match context.agents(entry).next() {
+pub fn renew(scene: &Scene<'_>, node: &Node<'_>, entry: &Entry) -> Hints {
+    match scene.agents(entry).next() {
         Some(agent) => restart(agent),
-        None if context.is_removed(node, entry) => context.remedy(entry),
-        None => format!("if {} was removed: {}", entry.title, context.remedy(entry)),
+        None if scene.is_removed(node, entry) => scene.remedy(entry),
+        None => scene.remedy(entry).prefixed(format!("if {} was removed", entry.title)),
     }
 }
 
@@ -108,24 +129,20 @@ fn about(seconds: u64) -> String {
 }
 
 /// C15: the node cannot connect to the address of the API server that its plugin uses. [`super::services`] can know why.
-pub fn unreachable(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let known = findings.iter().filter(|finding| finding.id == "C15");
-    let known: Vec<String> = known.flat_map(|finding| finding.nodes.clone()).collect();
-    context.each_node("C15", findings, |node| {
-        let mut identities = identities(context, node.local).into_iter();
-        let (entry, identity, why) = identities.find_map(|(entry, identity)| {
-            let why = identity.no_connection.as_ref()?;
-            Some((entry, identity, why))
-        })?;
-        let is_new = !known.iter().any(|known| known == node.name);
-        is_new.then(|| {
-            let text = format!(
-                "the {} plugin cannot connect to the Service kubernetes at {}: {why}",
-                entry.title, identity.server
-            );
-            Problem::new(Level::Crit, text, check_proxy())
-        })
-    });
+pub fn unreachable(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let mut identities = identities(scene, node.local).into_iter();
+    let (entry, identity, why) = identities.find_map(|(entry, identity)| {
+        let why = identity.no_connection.as_ref()?;
+        Some((entry, identity, why))
+    })?;
+    let is_new = services::rules(scene, node).is_none();
+    is_new.then(|| {
+        let text = format!(
+            "the {} plugin cannot connect to the Service kubernetes at {}: {why}",
+            entry.title, identity.server
+        );
+        Problem::new("C15", Topic::ServiceRules, node.name, text).hint(check_proxy(node.name))
+    })
 }
 
 #[cfg(test)]
@@ -207,12 +224,12 @@ mod tests {
             found[0].evidence,
             "node node1: the API server refuses the token of the Calico plugin: it expired 3d ago"
         );
-        let hint = "'kubectl cni-purge calico --nodes-only' removes the rest of Calico; to keep Calico, install the same \
+        let hint = "to remove the rest of Calico: 'kubectl cni-purge calico --nodes-only'; to keep Calico, install the same \
                     version again";
-        assert_eq!(found[0].hint.as_deref(), Some(hint));
+        assert_eq!(found[0].hints.to_string(), hint);
         case.cluster.agents = vec![agent("calico-node")];
-        let hint = "kubectl rollout restart -n kube-system daemonset/calico-node";
-        assert_eq!(case.found("C05")[0].hint.as_deref(), Some(hint));
+        let hint = "run 'kubectl rollout restart -n kube-system daemonset/calico-node'";
+        assert_eq!(case.found("C05")[0].hints.to_string(), hint);
     }
 
     /// Another CNI connects new pods.

@@ -1,8 +1,16 @@
 //! C14: packets that are too large for the network between the nodes. Small ones arrive, so connections start and hang.
 
-use super::context::{Context, Problem};
-use crate::facts::{Link, Local};
-use upkeep::finding::{Finding, Level};
+use upkeep::{
+    finding::Severity,
+    hint::{Hints, say},
+};
+
+use super::{Node, Scene, steps::restart_agent};
+use crate::{
+    facts::{Link, Local},
+    problem::Problem,
+    topic::Topic,
+};
 
 /// The beginnings of the names of tunnels, and how many bytes each adds to a packet. Cilium and Open vSwitch limit the size
 /// of packets in another way, so their tunnels are not listed.
@@ -24,23 +32,23 @@ pub fn overhead(link: &Link) -> Option<u64> {
 }
 
 /// C14: see above.
-pub fn tunnels(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C14", findings, |node| {
-        let local = node.local;
-        let tunnels = local.links.iter().filter_map(|link| Some((link, overhead(link)?)));
-        let problems = tunnels.filter_map(|(tunnel, overhead)| {
-            let card = below(local, tunnel)?;
-            let largest = card.mtu.checked_sub(overhead)?;
-            (tunnel.mtu > largest).then(|| {
-                let text = format!(
-                    "large packets get lost: {} has MTU {}, but {} allows only {largest}",
-                    tunnel.name, tunnel.mtu, card.name
-                );
-                Problem::new(Level::Warn, text, hint(tunnel, largest))
-            })
-        });
-        problems.collect::<Vec<_>>()
+pub fn tunnels(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let local = node.local;
+    let tunnels = local.links.iter().filter_map(|link| Some((link, overhead(link)?)));
+    let problems = tunnels.filter_map(|(tunnel, overhead)| {
+        let card = below(local, tunnel)?;
+        let largest = card.mtu.checked_sub(overhead)?;
+        (tunnel.mtu > largest).then(|| {
+            let text = format!(
+                "large packets get lost: {} has MTU {}, but {} allows only {largest}",
+                tunnel.name, tunnel.mtu, card.name
+            );
+            Problem::new("C14", Topic::Mtu, node.name, text)
+                .severity(Severity::Warning)
+                .hint(hint(scene, node, tunnel, largest))
+        })
     });
+    Some(problems.collect())
 }
 
 /// The link that carries the packets of a tunnel.
@@ -54,23 +62,21 @@ fn below<'a>(local: &'a Local, tunnel: &Link) -> Option<&'a Link> {
     by_name(default.device.as_deref()?)
 }
 
-fn hint(tunnel: &Link, largest: u64) -> String {
+fn hint(scene: &Scene<'_>, node: &Node<'_>, tunnel: &Link, largest: u64) -> Hints {
     match tunnel.name.starts_with("flannel") {
-        true => "restart the pod of Flannel on node NODE: it measures the MTU when it starts".to_owned(),
-        false => format!(
+        true => restart_agent(scene, node.name, "Flannel", "measures the MTU again"),
+        false => say(format!(
             "set the MTU to {largest} or less: veth_mtu in the ConfigMap calico-config, or spec.calicoNetwork.mtu of the \
              Installation"
-        ),
+        )),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{
-        super::testing::{Case, link, with_calico, with_flannel},
-        *,
-    };
+    use super::super::testing::{Case, link, with_calico, with_flannel};
     use crate::facts::Route;
+    use upkeep::finding::Finding;
 
     fn flannel(mtu: u64) -> Vec<Finding> {
         let mut local = with_flannel();

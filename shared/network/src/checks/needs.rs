@@ -1,38 +1,31 @@
 //! C08: a CNI plugin fails without a file that its agent creates.
 
-use upkeep::finding::{Finding, Level};
-
-use super::{
-    context::{Context, Problem},
-    login::renew,
-};
-use crate::decide::configs::used;
+use super::{Node, Scene, login::renew};
+use crate::{decide::configs::used, problem::Problem, topic::Topic};
 
 /// Settings of Calico and Flannel that name another file, or make the file optional.
 const SETTINGS: [&str; 2] = ["\"nodename_file", "\"subnetFile\""];
 
 /// C08: the file is missing.
-pub fn files(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C08", findings, |node| {
-        let local = node.local;
-        // The files were read if the list has this folder.
-        if !local.files.contains_key(&local.runtime.config_folder) {
-            return Vec::new();
+pub fn files(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let local = node.local;
+    // The files were read if the list has this folder.
+    if !local.files.contains_key(&local.runtime.config_folder) {
+        return None;
+    }
+    let mut found = Vec::new();
+    for entry in scene.catalogue.cnis() {
+        let mut plugins = used(local).filter(|plugin| entry.plugins.contains(&plugin.kind));
+        let needs = |raw: &str| !SETTINGS.iter().any(|setting| raw.contains(setting));
+        if plugins.any(|plugin| needs(&plugin.raw)) {
+            let missing = entry.needs.iter().filter(|file| !local.files.contains_key(*file));
+            found.extend(missing.map(|file| {
+                let text = format!("the {} plugin cannot start pods: {file} is missing", entry.title);
+                Problem::new("C08", Topic::AgentFiles, node.name, text).hint(renew(scene, node, entry))
+            }));
         }
-        let mut found = Vec::new();
-        for entry in context.catalogue.cnis() {
-            let mut plugins = used(local).filter(|plugin| entry.plugins.contains(&plugin.kind));
-            let needs = |raw: &str| !SETTINGS.iter().any(|setting| raw.contains(setting));
-            if plugins.any(|plugin| needs(&plugin.raw)) {
-                let missing = entry.needs.iter().filter(|file| !local.files.contains_key(*file));
-                found.extend(missing.map(|file| {
-                    let text = format!("the {} plugin cannot start pods: {file} is missing", entry.title);
-                    Problem::new(Level::Crit, text, renew(context, node, entry))
-                }));
-            }
-        }
-        found
-    });
+    }
+    Some(found)
 }
 
 #[cfg(test)]

@@ -1,14 +1,13 @@
 //! C17 and C22: ports of tunnels and BGP that something else uses.
 
-use upkeep::{
-    finding::{Finding, Level},
-    ui::command,
-};
+use upkeep::{hint::on_node, ui::command};
 
-use super::context::{Context, Problem};
+use super::{Node, Scene};
 use crate::{
     decide::configs::current,
     facts::{Link, Listener, Local},
+    problem::Problem,
+    topic::Topic,
 };
 
 /// The programs of CNIs that speak BGP.
@@ -29,49 +28,43 @@ fn conflict(one: &Link, other: &Link) -> bool {
 }
 
 /// C22: two tunnels on one UDP port. The second one stays down.
-pub fn tunnels(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C22", findings, |node| {
-        let links = &node.local.links;
-        let mut down = links.iter().filter(|link| port(link).is_some() && !link.is_up);
-        let (tunnel, other) = down.find_map(|link| {
-            let other = links.iter().find(|other| other.is_up && conflict(link, other))?;
-            Some((link, other))
-        })?;
-        let text = format!(
-            "the tunnel {} cannot start: {} uses the same UDP port {}",
-            tunnel.name,
-            other.name,
-            port(tunnel)?
-        );
-        let hint = format!(
-            "if the CNI of {} was removed: '{}' on node NODE, as root; else change the port of one of them",
-            other.name,
-            command("ip link del", [other.name.as_str()])
-        );
-        Some(Problem::new(Level::Crit, text, hint))
-    });
+pub fn tunnels(_: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let links = &node.local.links;
+    let mut down = links.iter().filter(|link| port(link).is_some() && !link.is_up);
+    let (tunnel, other) = down.find_map(|link| {
+        let other = links.iter().find(|other| other.is_up && conflict(link, other))?;
+        Some((link, other))
+    })?;
+    let text = format!(
+        "the tunnel {} cannot start: {} uses the same UDP port {}",
+        tunnel.name,
+        other.name,
+        port(tunnel)?
+    );
+    let hint = on_node(node.name, command("ip link del", [other.name.as_str()]))
+        .prefixed(format!("if the CNI of {} was removed", other.name))
+        .and("else change the port of one of them");
+    Some(Problem::new("C22", Topic::Conflict, node.name, text).hint(hint))
 }
 
 /// C17: another program uses the port of a tunnel or of BGP.
-pub(crate) fn other_process(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C17", findings, |node| {
-        let local = node.local;
-        let down = local.links.iter().filter(|link| !link.is_up);
-        let tunnels = down.filter_map(|link| {
-            let port = port(link)?;
-            let process = process(local, "udp", port)?;
-            Some((format!("the tunnel {}", link.name), port, process))
-        });
-        let bgp = uses_bgp(context, local).then(|| process(local, "tcp", 179)).flatten();
-        let bgp = bgp.filter(|process| !BGP.contains(process));
-        let bgp = bgp.map(|process| ("BGP".to_owned(), 179, process));
-        let problems = tunnels.chain(bgp).map(|(what, port, process)| {
-            let text = format!("{what} cannot start: the process {process} uses port {port}");
-            let hint = "stop the process, or change its port";
-            Problem::new(Level::Crit, text, hint)
-        });
-        problems.collect::<Vec<_>>()
+pub fn other_process(scene: &Scene<'_>, node: &Node<'_>) -> Option<Vec<Problem>> {
+    let local = node.local;
+    let down = local.links.iter().filter(|link| !link.is_up);
+    let tunnels = down.filter_map(|link| {
+        let port = port(link)?;
+        let process = process(local, "udp", port)?;
+        Some((format!("the tunnel {}", link.name), port, process))
     });
+    let bgp = uses_bgp(scene, local).then(|| process(local, "tcp", 179)).flatten();
+    let bgp = bgp.filter(|process| !BGP.contains(process));
+    let bgp = bgp.map(|process| ("BGP".to_owned(), 179, process));
+    let problems = tunnels.chain(bgp).map(|(what, port, process)| {
+        let text = format!("{what} cannot start: the process {process} uses port {port}");
+        let hint = "stop the process, or change its port";
+        Problem::new("C17", Topic::Conflict, node.name, text).hint(hint)
+    });
+    Some(problems.collect())
 }
 
 fn process<'a>(local: &'a Local, protocol: &str, port: u16) -> Option<&'a str> {
@@ -81,9 +74,9 @@ fn process<'a>(local: &'a Local, protocol: &str, port: u16) -> Option<&'a str> {
 }
 
 /// Calico connects its nodes by BGP unless it uses only VXLAN.
-fn uses_bgp(context: &Context<'_>, local: &Local) -> bool {
+fn uses_bgp(scene: &Scene<'_>, local: &Local) -> bool {
     let is_calico = current(local).is_some_and(|config| config.plugins.iter().any(|plugin| plugin.kind == "calico"));
-    let agents = context.catalogue.entry("calico").map(|entry| context.agents(entry));
+    let agents = scene.catalogue.entry("calico").map(|entry| scene.agents(entry));
     let mut backends = agents
         .into_iter()
         .flatten()

@@ -1,12 +1,18 @@
 //! C06: addresses of pods that something else uses as well.
 
 use ipnet::IpNet;
+use upkeep::finding::Severity;
 
-use super::context::{Context, Problem, report};
-use crate::facts::{AddressRange, Cluster, ClusterNode, Link, Local, RangeSource};
-use upkeep::finding::{Finding, Level};
+use super::{
+    Scene,
+    cidrs::{NEW_POOL, new_pool},
+};
+use crate::{
+    facts::{AddressRange, Cluster, ClusterNode, Link, Local, RangeSource},
+    problem::Problem,
+    topic::Topic,
+};
 
-const NEW_POOL: &str = "use another range for pods: create a new pool, and restart the pods one by one";
 /// Kinds of links that lead to other machines: cards, and what combines or divides them.
 const CARDS: [&str; 3] = ["", "vlan", "bond"];
 /// The beginnings of the names of bridges that other programs create.
@@ -37,34 +43,32 @@ fn of_pods(cluster: &Cluster) -> Vec<(IpNet, String)> {
     }
 }
 
-fn overlap(one: &IpNet, other: &IpNet) -> bool {
+pub(super) fn overlap(one: &IpNet, other: &IpNet) -> bool {
     one.contains(other) || other.contains(one)
 }
 
 /// C06: pods and Services, pods and nodes, pods and other networks of a node.
-pub fn overlaps(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let cluster = context.cluster;
+pub fn overlaps(scene: &Scene<'_>) -> Vec<Problem> {
+    let cluster = scene.cluster;
     let pods = of_pods(cluster);
     let services = cluster
         .ranges
         .iter()
         .filter(|range| range.source == RangeSource::ServiceSubnet);
+    let mut problems: Vec<Problem> = Vec::new();
     for (service, service_title) in services.filter_map(parsed) {
-        let same = pods.iter().filter(|(pod, _)| overlap(pod, &service));
-        findings.extend(same.map(|(_, pod_title)| {
+        for (_, pod_title) in pods.iter().filter(|(pod, _)| overlap(pod, &service)) {
             let text = format!("the addresses of pods {pod_title} overlap with those of Services {service_title}");
-            Finding::new("C06", Level::Crit, text).hint(NEW_POOL)
-        }));
+            problems.push(Problem::of_cluster("C06", Topic::Overlap, text).hint(new_pool(scene)));
+        }
     }
-    let problems = context.cluster_nodes().filter_map(|node| {
-        let local = context.local(&node.name);
-        let problem = own_address(&pods, node).or_else(|| other_network(&pods, local?))?;
-        Some((node.name.as_str(), problem))
-    });
-    report("C06", findings, problems);
+    problems.extend(cluster.nodes.iter().filter_map(|node| {
+        own_address(scene, &pods, node).or_else(|| other_network(&pods, &node.name, scene.local(&node.name)?))
+    }));
+    problems
 }
 
-fn own_address(pods: &[(IpNet, String)], node: &ClusterNode) -> Option<Problem> {
+fn own_address(scene: &Scene<'_>, pods: &[(IpNet, String)], node: &ClusterNode) -> Option<Problem> {
     let mut addresses = node
         .addresses
         .iter()
@@ -72,12 +76,12 @@ fn own_address(pods: &[(IpNet, String)], node: &ClusterNode) -> Option<Problem> 
     addresses.find_map(|address| {
         let (_, title) = pods.iter().find(|(range, _)| range.contains(&address))?;
         let text = format!("the addresses of pods {title} include that of the node");
-        Some(Problem::new(Level::Crit, text, NEW_POOL))
+        Some(Problem::new("C06", Topic::Overlap, &node.name, text).hint(new_pool(scene)))
     })
 }
 
 /// A network that the node reaches without a gateway.
-fn other_network(pods: &[(IpNet, String)], local: &Local) -> Option<Problem> {
+fn other_network(pods: &[(IpNet, String)], node: &str, local: &Local) -> Option<Problem> {
     let is_foreign = |link: &Link| {
         let is_bridge = BRIDGES.iter().any(|name| link.name.starts_with(name));
         link.name != "lo" && (CARDS.contains(&link.kind.as_str()) || is_bridge)
@@ -95,26 +99,16 @@ fn other_network(pods: &[(IpNet, String)], local: &Local) -> Option<Problem> {
     networks.find_map(|(network, device)| {
         let (_, title) = pods.iter().find(|(range, _)| overlap(range, &network))?;
         let text = format!("the addresses of pods {title} overlap with the network {network} of {device}");
-        Some(Problem::new(Level::Warn, text, NEW_POOL))
+        Some(
+            Problem::new("C06", Topic::Other, node, text)
+                .severity(Severity::Warning)
+                .hint(NEW_POOL),
+        )
     })
 }
 
-/// C06: Flannel connects only pods in its own network.
-pub fn flannel(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let entry = context.catalogue.entry("flannel");
-    if entry.and_then(|entry| context.is_installed(entry)) != Some(true) {
-        return;
-    }
-    let problems = context.cluster_nodes().filter_map(|node| {
-        let (_, text) = flannel_mismatch(context.cluster, node)?;
-        let hint = "set Network in the ConfigMap kube-flannel-cfg to the podSubnet of kubeadm, then restart the pods of Flannel";
-        Some((node.name.as_str(), Problem::new(Level::Crit, text, hint)))
-    });
-    report("C06", findings, problems);
-}
-
 /// The network of Flannel that lacks the pod CIDR of a node, and the text of that finding.
-pub fn flannel_mismatch(cluster: &Cluster, node: &ClusterNode) -> Option<(IpNet, String)> {
+pub(super) fn flannel_mismatch(cluster: &Cluster, node: &ClusterNode) -> Option<(IpNet, String)> {
     let networks = cluster
         .ranges
         .iter()

@@ -2,14 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::ui::{command, list};
+use upkeep::{
+    finding::Severity,
+    hint::{Hints, on_node, run},
+    ui::{command, list},
+};
 
 use super::{
-    context::{Context, Problem, report, version},
+    Node, Scene,
     messages::{advice, has_ended, is_known},
+    versions::version,
 };
-use crate::facts::{CachedResult, Local, PodError};
-use upkeep::finding::{Finding, Level};
+use crate::{
+    facts::{CachedResult, Local, PodError},
+    problem::Problem,
+    topic::Topic,
+};
 
 /// How many pods a finding names.
 const SHOWN: usize = 5;
@@ -19,45 +27,43 @@ const BUSY: usize = 10;
 const LONGEST: usize = 200;
 
 /// C27: libcni reads the saved result before it calls the plugin, and fails if it is empty.
-pub fn damaged(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C27", findings, |node| {
-        let local = node.local;
-        let damaged = local.cache.iter().filter(|result| result.is_damaged);
-        let of_pods = damaged.filter_map(|result| {
-            let mut sandboxes = local.runtime.sandboxes.iter();
-            let sandbox = sandboxes.find(|sandbox| !sandbox.id.is_empty() && result.path.contains(&sandbox.id))?;
-            Some((format!("{}/{}", sandbox.namespace, sandbox.pod), result.path.as_str()))
-        });
-        let (pods, paths): (Vec<String>, Vec<&str>) = of_pods.unzip();
-        (!pods.is_empty()).then(|| {
-            let text = format!(
-                "pods cannot stop, because their saved CNI results are damaged: {}",
-                list(&pods, SHOWN)
-            );
-            let hint = format!("on node NODE, as root: '{}'", command("rm", paths));
-            Problem::new(Level::Crit, text, hint)
-        })
+pub fn damaged(_: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let local = node.local;
+    let damaged = local.cache.iter().filter(|result| result.is_damaged);
+    let of_pods = damaged.filter_map(|result| {
+        let mut sandboxes = local.runtime.sandboxes.iter();
+        let sandbox = sandboxes.find(|sandbox| !sandbox.id.is_empty() && result.path.contains(&sandbox.id))?;
+        Some((format!("{}/{}", sandbox.namespace, sandbox.pod), result.path.as_str()))
     });
+    let (pods, paths): (Vec<String>, Vec<&str>) = of_pods.unzip();
+    (!pods.is_empty()).then(|| {
+        let text = format!(
+            "pods cannot stop, because their saved CNI results are damaged: {}",
+            list(&pods, SHOWN)
+        );
+        let hint = on_node(node.name, command("rm", paths));
+        Problem::new("C27", Topic::Other, node.name, text).hint(hint)
+    })
 }
 
 /// C09: pods that kubelets try to stop again and again. Nodes with the same reason share a finding.
-pub fn stuck(context: &Context<'_>, findings: &mut Vec<Finding>) {
+pub fn stuck(scene: &Scene<'_>) -> Vec<Problem> {
     let mut by_node: BTreeMap<&str, Vec<&PodError>> = BTreeMap::new();
-    for error in context
+    for error in scene
         .pod_errors()
-        .filter(|error| error.is_stopping && !has_ended(context, error))
+        .filter(|error| error.is_stopping && !has_ended(scene, error))
     {
         by_node.entry(&error.node).or_default().push(error);
     }
-    let removed = context.in_use().map(|entry| context.remedy(entry));
-    let mut by_reason: BTreeMap<(String, Option<String>), Vec<&PodError>> = BTreeMap::new();
+    let removed = scene.in_use().map(|entry| scene.remedy(entry));
+    let mut by_reason: BTreeMap<(String, Option<Hints>), Vec<&PodError>> = BTreeMap::new();
     for errors in by_node.into_values() {
         // Another finding explains known messages, and has the same hint.
         let reason = match errors.iter().find(|error| !is_known(&error.message)) {
             Some(error) => format!(": {}", reason(&error.message)),
             None => String::new(),
         };
-        let hint = removed.clone().or_else(|| advice(context, &errors));
+        let hint = removed.clone().or_else(|| advice(scene, &errors));
         by_reason.entry((reason, hint)).or_default().extend(errors);
     }
     let problems = by_reason.into_iter().flat_map(|((reason, hint), errors)| {
@@ -69,18 +75,23 @@ pub fn stuck(context: &Context<'_>, findings: &mut Vec<Finding>) {
             list(&pods, SHOWN)
         );
         let hint = hint.or_else(|| errors.first().map(|error| describe(error)));
-        let problem = Problem::new(Level::Warn, text, hint.unwrap_or_default());
-        errors
-            .into_iter()
-            .map(move |error| (error.node.as_str(), problem.clone()))
+        errors.into_iter().map(move |error| {
+            let problem = Problem::new("C09", Topic::Other, &error.node, &text);
+            problem
+                .severity(Severity::Warning)
+                .hint(hint.clone().unwrap_or_default())
+        })
     });
-    report("C09", findings, problems);
+    problems.collect()
 }
 
 /// The command that shows why a pod does not stop.
-fn describe(error: &PodError) -> String {
+fn describe(error: &PodError) -> Hints {
     let pod = format!("pod/{}", error.pod);
-    command("kubectl describe", [pod.as_str(), "-n", error.namespace.as_str()])
+    run(
+        "",
+        command("kubectl describe", [pod.as_str(), "-n", error.namespace.as_str()]),
+    )
 }
 
 /// The last part of a message: each program adds its own words before it.
@@ -90,29 +101,31 @@ fn reason(message: &str) -> String {
 }
 
 /// C09: results of sandboxes that no longer exist. The plugin was never called for them, so their addresses stay reserved.
-pub fn leaked(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C09", findings, |node| {
-        let local = node.local;
-        let runtime = &local.runtime;
-        // containerd 2.0 keeps some results by mistake.
-        let keeps_results = runtime.version.starts_with("containerd") && version(&runtime.version)?[..2] == [2, 0];
-        let leaked = local
-            .cache
-            .iter()
-            .filter(|result| is_leaked(context, local, result))
-            .count();
-        (leaked > BUSY && !keeps_results && !runtime.sandboxes.is_empty()).then(|| {
-            let text = format!("the addresses of {leaked} removed pods may still be reserved");
-            let hint = "with Calico: 'calicoctl ipam check --show-problem-ips'; else compare the files in \
-                        /var/lib/cni/networks on node NODE with 'crictl pods'";
-            Problem::new(Level::Info, text, hint)
-        })
-    });
+pub fn leaked(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let local = node.local;
+    let runtime = &local.runtime;
+    // containerd 2.0 keeps some results by mistake.
+    let keeps_results = runtime.version.starts_with("containerd") && version(&runtime.version)?[..2] == [2, 0];
+    let leaked = local
+        .cache
+        .iter()
+        .filter(|result| is_leaked(scene, local, result))
+        .count();
+    (leaked > BUSY && !keeps_results && !runtime.sandboxes.is_empty()).then(|| {
+        let text = format!("the addresses of {leaked} removed pods may still be reserved");
+        let hint = run("with Calico", "calicoctl ipam check --show-problem-ips").and(
+            on_node(node.name, "ls -R /var/lib/cni/networks; crictl pods")
+                .prefixed("else compare the reservations with the pods"),
+        );
+        Problem::new("C09", Topic::Other, node.name, text)
+            .severity(Severity::Info)
+            .hint(hint)
+    })
 }
 
 /// Podman and nerdctl save results of their own containers in the same folder.
-fn is_leaked(context: &Context<'_>, local: &Local, result: &CachedResult) -> bool {
-    let mut networks = context.catalogue.cnis().flat_map(|entry| &entry.networks);
+fn is_leaked(scene: &Scene<'_>, local: &Local, result: &CachedResult) -> bool {
+    let mut networks = scene.catalogue.cnis().flat_map(|entry| &entry.networks);
     let mut sandboxes = local.runtime.sandboxes.iter();
     networks.any(|network| *network == result.network) && !sandboxes.any(|sandbox| sandbox.id == result.sandbox)
 }
@@ -142,10 +155,10 @@ mod tests {
         local.cache = vec![result("s1", true), result("s2", true)];
         let found = Case::of(local.clone()).found("C27");
         assert_eq!(
-            (found[0].evidence.as_str(), found[0].hint.as_deref()),
+            (found[0].evidence.as_str(), found[0].hints.to_string().as_str()),
             (
                 "node node1: pods cannot stop, because their saved CNI results are damaged: shop/pod-s1",
-                Some("on node node1, as root: 'rm /var/lib/cni/results/k8s-pod-network-s1-eth0'")
+                "on node node1, as root: 'rm /var/lib/cni/results/k8s-pod-network-s1-eth0'"
             )
         );
         local.cache.remove(0);
@@ -176,12 +189,12 @@ mod tests {
             one[0].evidence,
             "node node1: according to Events of the last hour, pods cannot stop (shop/web): new error"
         );
-        assert_eq!(one[0].hint.as_deref(), Some("kubectl describe pod/web -n shop"));
+        assert_eq!(one[0].hints.to_string(), "run 'kubectl describe pod/web -n shop'");
         let known = found(error("cni plugin not initialized", true));
         assert!(known[0].evidence.ends_with("pods cannot stop (shop/web)"));
         assert_eq!(
-            known[0].hint.as_deref(),
-            Some("restart the pod of the CNI on the node: it writes its configuration")
+            known[0].hints.to_string(),
+            "restart the pod of the CNI there, so that it writes its configuration"
         );
         assert!(found(error(new, false)).is_empty());
     }

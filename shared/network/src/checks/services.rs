@@ -1,17 +1,16 @@
 //! C15: no program implements Services. Then nothing reaches the API server at its Service address either.
 
 use upkeep::{
-    finding::{Finding, Level},
+    hint::{Hints, as_root, run},
     ui::command_on,
 };
 
-use super::{
-    commands,
-    context::{Context, Problem},
-};
+use super::{Node, Scene, steps};
 use crate::{
     decide::{Item, configs::current},
     facts::Local,
+    problem::Problem,
+    topic::Topic,
 };
 
 /// Calico sets these in the nodeSelector of kube-proxy while its eBPF mode replaces it.
@@ -20,24 +19,23 @@ const DISABLED: [&str; 2] = ["operator.tigera.io/disable-kube-proxy", "non-calic
 const WITHOUT_SERVICES: [&str; 5] = ["calico", "flannel", "bridge", "ptp", "weave-net"];
 /// The chains of programs that implement Services. The kubelet creates others that begin with `KUBE-`.
 const CHAINS: [&str; 2] = ["KUBE-SERVICES", "KUBE-ROUTER-SERVICES"];
-const INSTALL_PROXY: &str =
-    "install kube-proxy, for example with 'kubeadm init phase addon kube-proxy', or a CNI that replaces it";
 /// How to find out why kube-proxy does not work on a node.
-pub(crate) fn check_proxy() -> String {
-    format!("check the pod of kube-proxy: '{}'", commands::pods_on_node())
+pub(crate) fn check_proxy(node: &str) -> Hints {
+    run("check the pod of kube-proxy", steps::pods_on_node(node))
 }
 
 /// C15: kube-proxy is still disabled, although Calico was removed.
-pub fn selector(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let catalogue = context.catalogue;
+pub fn selector(scene: &Scene<'_>) -> Vec<Problem> {
+    let catalogue = scene.catalogue;
     let (Some(calico), Some(proxy)) = (catalogue.entry("calico"), catalogue.entry("kube-proxy")) else {
-        return;
+        return Vec::new();
     };
-    if context.is_installed(calico) != Some(false) {
-        return;
+    if scene.is_installed(calico) != Some(false) {
+        return Vec::new();
     }
+    let mut problems: Vec<Problem> = Vec::new();
     // Other users can give their DaemonSets the same name.
-    for agent in context.agents(proxy).filter(|agent| agent.namespace == "kube-system") {
+    for agent in scene.agents(proxy).filter(|agent| agent.namespace == "kube-system") {
         let Some(label) = DISABLED.iter().find(|label| agent.node_selector.contains_key(**label)) else {
             continue;
         };
@@ -52,33 +50,34 @@ pub fn selector(context: &Context<'_>, findings: &mut Vec<Finding>) {
             Some(&agent.namespace),
             &["--type=json", "-p", &patch],
         );
-        findings.push(Finding::new("C15", Level::Crit, text).hint(hint));
+        problems.push(Problem::of_cluster("C15", Topic::ServiceRules, text).hint(run("", hint)));
     }
+    problems
 }
 
 /// C15: a node without the rules of kube-proxy. BPF programs can replace them.
-pub fn rules(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    context.each_node("C15", findings, |node| {
-        let local = node.local;
-        // Without a CNI, nothing replaces it either.
-        let needs_proxy = current(local).is_none_or(|config| {
-            let mut plugins = config.plugins.iter();
-            plugins.any(|plugin| WITHOUT_SERVICES.contains(&plugin.kind.as_str()))
-        });
-        let mut claims = node.claims.iter();
-        let has_programs = !local.filters.is_empty() || claims.any(|claim| matches!(claim.item, Item::Pin(_)));
-        (needs_proxy && is_complete(local) && local.has_all_pins() && !has_programs && !has_services(local)).then(
-            || {
-                let text = "Services do not work: kube-proxy has not created its chain KUBE-SERVICES";
-                let proxy = context.catalogue.entry("kube-proxy");
-                let hint = match proxy.is_some_and(|entry| context.is_removed(node, entry)) {
-                    true => INSTALL_PROXY,
-                    false => &check_proxy(),
-                };
-                Problem::new(Level::Crit, text, hint)
-            },
-        )
+pub fn rules(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let local = node.local;
+    // Without a CNI, nothing replaces it either.
+    let needs_proxy = current(local).is_none_or(|config| {
+        let mut plugins = config.plugins.iter();
+        plugins.any(|plugin| WITHOUT_SERVICES.contains(&plugin.kind.as_str()))
     });
+    let mut claims = node.claims.iter();
+    let has_programs = !local.filters.is_empty() || claims.any(|claim| matches!(claim.item, Item::Pin(_)));
+    (needs_proxy && is_complete(local) && local.has_all_pins() && !has_programs && !has_services(local)).then(|| {
+        let text = "Services do not work: kube-proxy has not created its chain KUBE-SERVICES";
+        let proxy = scene.catalogue.entry("kube-proxy");
+        let hint = match proxy.is_some_and(|entry| scene.is_removed(node, entry)) {
+            true => as_root(
+                "install kube-proxy, for example on a control plane node",
+                "kubeadm init phase addon kube-proxy",
+            )
+            .and("or install a CNI that replaces it"),
+            false => check_proxy(node.name),
+        };
+        Problem::new("C15", Topic::ServiceRules, node.name, text).hint(hint)
+    })
 }
 
 /// Whether the whole packet filter was read.
@@ -112,11 +111,9 @@ mod tests {
             ..Cluster::default()
         });
         assert_eq!(
-            case.found("C15")[0].hint.as_deref(),
-            Some(
-                "kubectl patch daemonset/kube-proxy -n kube-system --type=json -p \
+            case.found("C15")[0].hints.to_string(),
+            "kubectl patch daemonset/kube-proxy -n kube-system --type=json -p \
                  '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector/operator.tigera.io~1disable-kube-proxy\"}]'"
-            )
         );
         "shop".clone_into(&mut case.cluster.agents[0].namespace);
         assert!(case.found("C15").is_empty(), "of another user");
@@ -142,7 +139,7 @@ mod tests {
         let mut clean = with_chain(":KUBE-KUBELET-CANARY -");
         clean.configs.clear();
         let mut clean = Case::of(clean);
-        let hint = |case: &Case| case.found("C15")[0].hint.clone().unwrap_or_default();
+        let hint = |case: &Case| case.found("C15")[0].hints.to_string();
         assert!(hint(&clean).starts_with("install kube-proxy"));
         clean.cluster.agents = vec![agent("kube-proxy")];
         assert!(hint(&clean).starts_with("check the pod of kube-proxy"));

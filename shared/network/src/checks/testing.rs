@@ -5,11 +5,12 @@
 mod samples;
 
 pub use self::samples::*;
-use super::examine;
+use super::Scene;
 use crate::{
     catalogue::Catalogue,
     facts::{Cluster, Local, Machine},
 };
+use crate::{facts::Facts, options::Scope, problem::findings};
 use upkeep::finding::Finding;
 
 /// A cluster with one node, `node1`.
@@ -39,9 +40,22 @@ impl Case {
 
     /// The findings of one check.
     pub fn found(&self, id: &str) -> Vec<Finding> {
-        let catalogue = Catalogue::built_in().unwrap();
-        let (mut found, _) = examine(&self.machines, &self.cluster, &catalogue, &[], &[]);
-        found.retain(|finding| finding.id == id);
+        self.found_in(Scope {
+            only: vec![id.to_owned()],
+            ..Scope::default()
+        })
+    }
+
+    /// The worst first.
+    pub fn found_in(&self, scope: Scope) -> Vec<Finding> {
+        let facts = Facts {
+            cluster: self.cluster.clone(),
+            machines: self.machines.clone(),
+            ..Facts::default()
+        };
+        let problems = super::run(&Scene::new(&facts, &Catalogue::built_in().unwrap(), &scope));
+        let mut found: Vec<Finding> = findings(&problems).into_iter().map(|found| found.finding).collect();
+        found.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
         found
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::testing::{Case, agent, config, table, with_calico};
 use crate::facts::{Backend, Local, Route};
-use upkeep::finding::Level;
+use upkeep::finding::Severity;
 
 fn with_agent(local: Local) -> Case {
     let mut case = Case::of(local);
@@ -17,7 +17,10 @@ fn with_agent(local: Local) -> Case {
 
 fn alarms(id: &str, local: Local) -> usize {
     let found = with_agent(local).found(id);
-    found.iter().filter(|finding| finding.level >= Level::Warn).count()
+    found
+        .iter()
+        .filter(|finding| finding.severity >= Severity::Warning)
+        .count()
 }
 
 /// `local` has the finding, unless it looks like that because the command has failed.

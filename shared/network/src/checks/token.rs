@@ -3,17 +3,18 @@
 use std::time::Duration;
 
 use upkeep::{
-    finding::{Finding, Level},
+    finding::Severity,
+    hint::{Hints, run},
     ui::human_duration,
 };
 
-use super::{
-    Fix, commands,
-    context::{Context, Problem, version},
-};
+use super::{Node, Scene, steps, versions::version};
 use crate::{
     decide::configs::current,
     facts::{Agent, Login},
+    problem::Problem,
+    remedy::Remedy,
+    topic::Topic,
 };
 
 /// The token is in this file, beside the CNI configurations.
@@ -22,9 +23,9 @@ const FILE: &str = "calico-kubeconfig";
 const VALIDITY: i64 = 24 * 3600;
 
 /// The agent that renews the token.
-fn agent<'a>(context: &Context<'a>) -> Option<&'a Agent> {
-    let calico = context.catalogue.entry("calico")?;
-    context.agents(calico).next()
+fn agent<'a>(scene: &Scene<'a>) -> Option<&'a Agent> {
+    let calico = scene.catalogue.entry("calico")?;
+    scene.agents(calico).next()
 }
 
 /// The releases of an agent, from the tags of its images. `name` is in their names.
@@ -44,55 +45,62 @@ fn is_renewed(release: [u64; 3]) -> bool {
 }
 
 /// The command that restarts an agent. It then creates its files and tokens again.
-pub fn restart(agent: &Agent) -> String {
-    commands::restart(&agent.namespace, &agent.name)
+pub fn restart(agent: &Agent) -> Hints {
+    steps::rollout(&agent.namespace, &agent.name)
 }
 
 /// C05: the token has expired, or its file is older than the token can be. [`super::login`] has better proof.
-pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let Some(agent) = agent(context).filter(|agent| release(agent).is_some_and(is_renewed)) else {
-        return;
+pub fn expired(scene: &Scene<'_>, node: &Node<'_>) -> Option<Problem> {
+    let agent: &Agent = agent(scene).filter(|agent| release(agent).is_some_and(is_renewed))?;
+    let local = node.local;
+    let plugins = &current(local)?.plugins;
+    let file = local.files.get(&format!("{}/{FILE}", local.runtime.config_folder))?;
+    let age = local.clock.saturating_sub(file.modified);
+    let mut identities = local.identities.iter();
+    let identity = identities.find(|identity| identity.cni == "calico");
+    if identity.is_some_and(|identity| identity.login != Login::Unknown) {
+        return None;
+    }
+    let is_old = match identity.and_then(|identity| identity.expires) {
+        Some(expires) => local.clock > expires,
+        None => age > VALIDITY,
     };
-    context.each_node("C05", findings, |node| {
-        let local = node.local;
-        let plugins = &current(local)?.plugins;
-        let file = local.files.get(&format!("{}/{FILE}", local.runtime.config_folder))?;
-        let age = local.clock.saturating_sub(file.modified);
-        let mut identities = local.identities.iter();
-        let identity = identities.find(|identity| identity.cni == "calico");
-        if identity.is_some_and(|identity| identity.login != Login::Unknown) {
-            return None;
-        }
-        let is_old = match identity.and_then(|identity| identity.expires) {
-            Some(expires) => local.clock > expires,
-            None => age > VALIDITY,
-        };
-        let is_expired = local.clock > 0 && is_old && plugins.iter().any(|plugin| plugin.kind == "calico");
-        is_expired.then(|| {
-            let age = human_duration(Duration::from_secs(age.unsigned_abs()));
-            let text = format!("the token of the Calico plugin has expired: Calico renewed it {age} ago");
-            context.offer("C05", node.name, Fix::Restart(agent.clone()));
-            Problem::new(Level::Crit, text, restart(agent))
-        })
-    });
+    let is_expired = local.clock > 0 && is_old && plugins.iter().any(|plugin| plugin.kind == "calico");
+    is_expired.then(|| {
+        let age = human_duration(Duration::from_secs(age.unsigned_abs()));
+        let text = format!("the token of the Calico plugin has expired: Calico renewed it {age} ago");
+        Problem::new("C05", Topic::Plugin, node.name, text)
+            .hint(restart(agent))
+            .repaired_by(Some(Remedy::Restart(agent.clone())))
+    })
 }
 
 /// C05: nobody renews the token.
-pub(crate) fn not_renewed(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let Some(agent) = agent(context).filter(|agent| agent.config_folder.is_some()) else {
-        return;
+pub(crate) fn not_renewed(scene: &Scene<'_>) -> Vec<Problem> {
+    let Some(agent) = agent(scene).filter(|agent| agent.config_folder.is_some()) else {
+        return Vec::new();
     };
     let name = format!("DaemonSet {}/{}", agent.namespace, agent.name);
     if agent.env.get("CALICO_MANAGE_CNI").is_some_and(|value| value == "false") {
         let text = format!("{name} does not renew the token of its plugin, which is valid for 24 hours");
-        let hint = commands::set_env(agent, "CALICO_MANAGE_CNI=true");
-        findings.push(Finding::new("C05", Level::Warn, text).hint(hint));
+        let hint = steps::set_env(agent, "CALICO_MANAGE_CNI=true");
+        vec![
+            Problem::of_cluster("C05", Topic::Other, text)
+                .severity(Severity::Warning)
+                .hint(run("", hint)),
+        ]
     } else if let Some(release) = release(agent).filter(|release| !is_renewed(*release)) {
         let [major, minor, patch] = release;
         let text = format!(
             "{name} runs Calico {major}.{minor}.{patch}: if one of its pods is deleted, pods on that node cannot stop"
         );
-        findings.push(Finding::new("C05", Level::Info, text).hint("update Calico to 3.26 or later"));
+        vec![
+            Problem::of_cluster("C05", Topic::Other, text)
+                .severity(Severity::Info)
+                .hint("update Calico to 3.26 or later"),
+        ]
+    } else {
+        Vec::new()
     }
 }
 
@@ -124,15 +132,15 @@ mod tests {
     fn c05_an_old_token() {
         let found = case(3 * 86_400, "docker.io/calico/node:v3.28.0").found("C05");
         assert_eq!(
-            (found[0].level, found[0].evidence.as_str()),
+            (found[0].severity, found[0].evidence.as_str()),
             (
-                Level::Crit,
+                Severity::Critical,
                 "node node1: the token of the Calico plugin has expired: Calico renewed it 3d ago"
             )
         );
         assert_eq!(
-            found[0].hint.as_deref(),
-            Some("kubectl rollout restart -n kube-system daemonset/calico-node")
+            found[0].hints.to_string(),
+            "run 'kubectl rollout restart -n kube-system daemonset/calico-node'"
         );
         assert!(case(3_600, "docker.io/calico/node:v3.28.0").found("C05").is_empty());
         // An image without a tag does not tell how long its tokens are valid.
@@ -166,9 +174,9 @@ mod tests {
         let mut manual = case(60, "quay.io/calico/node:v3.28.0");
         let env = &mut manual.cluster.agents[0].env;
         env.insert("CALICO_MANAGE_CNI".to_owned(), "false".to_owned());
-        assert_eq!(manual.found("C05")[0].level, Level::Warn);
+        assert_eq!(manual.found("C05")[0].severity, Severity::Warning);
         let old = case(3 * 86_400, "quay.io/calico/node:v3.22.1").found("C05");
-        assert_eq!((old.len(), old[0].level), (1, Level::Info));
+        assert_eq!((old.len(), old[0].severity), (1, Severity::Info));
         assert!(old[0].evidence.contains("runs Calico 3.22.1"));
     }
 }

@@ -5,7 +5,9 @@ use std::{collections::BTreeMap, time::Duration};
 use futures::future::join_all;
 use k8s_openapi::jiff::Timestamp;
 use kube::api::ListParams;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use upkeep::conceal::conceal;
 use upkeep_node::health::methods::{Difference, Setting, compare, parse};
 
 use super::{Component, Pod};
@@ -19,10 +21,11 @@ const MAPS: [(Component, &str); 4] = [
     (Component::Proxy, "kube-proxy"),
     (Component::Dns, "coredns"),
 ];
-/// Lines with these words are left out. The last two cover the passwords in URLs.
-const SECRETS: [&str; 8] = ["token", "password", "secret", "psk", "_key", "key-data", "_proxy", "@"];
+/// The directives of a Corefile whose arguments are zones, addresses, files and amounts.
+const PLAIN_DIRECTIVES: &str =
+    "bind cache fallthrough forward health import kubernetes lameduck pods prometheus ready ttl";
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ComponentConfig {
     pub component: Component,
     pub namespace: String,
@@ -30,7 +33,8 @@ pub struct ComponentConfig {
     pub object: String,
     /// What has to restart after a change: `deployment/coredns`.
     pub workload: String,
-    /// The data of a ConfigMap; or the variables and arguments of each container.
+    /// The data of a ConfigMap; or the variables and arguments of each container. It can hold secrets, so only
+    /// [`Self::place`] and [`Self::edit`] put a line of it into words.
     pub files: BTreeMap<String, String>,
     /// The same of the last `kubectl apply`.
     pub applied: BTreeMap<String, String>,
@@ -53,9 +57,40 @@ impl ComponentConfig {
             )
         })
     }
+
+    /// `configmap/coredns, Corefile:17: loadbalance`.
+    pub fn place(&self, setting: &Setting) -> String {
+        format!("{}, {}", self.object, concealed(setting))
+    }
+
+    /// The place of a difference, and what was there before.
+    pub fn edit(&self, difference: &Difference) -> String {
+        let mut shown: Difference = difference.clone();
+        shown.actual = difference.actual.as_ref().map(concealed);
+        shown.usual = difference.usual.as_ref().map(concealed);
+        format!("{}, {}", self.object, shown.text())
+    }
 }
 
-pub(super) async fn read(reader: &Reader<'_>, pods: &[Pod]) -> Vec<ComponentConfig> {
+fn concealed(setting: &Setting) -> Setting {
+    let (directive, arguments) = setting.text.split_once(' ').unwrap_or((&setting.text, ""));
+    let text: String = if setting.file != "Corefile" {
+        conceal(&setting.text).text
+    } else if PLAIN_DIRECTIVES.split(' ').any(|plain| plain == directive) {
+        setting.text.clone()
+    } else {
+        let arguments = arguments
+            .split_whitespace()
+            .map(|word| format!(" {}", conceal(word).text));
+        arguments.fold(directive.to_owned(), |line, word| line + &word)
+    };
+    Setting {
+        text,
+        ..setting.clone()
+    }
+}
+
+pub(crate) async fn read(reader: &Reader<'_>, pods: &[Pod]) -> Vec<ComponentConfig> {
     let each = MAPS.map(async |(component, name)| {
         let pod: &Pod = pods.iter().find(|pod| pod.component == Some(component))?;
         let (namespace, workload) = (&pod.id.namespace, pod.workload.as_ref()?);
@@ -106,7 +141,7 @@ fn files(object: &Value) -> BTreeMap<String, String> {
         .as_object()
         .into_iter()
         .flatten()
-        .filter_map(|(name, text)| Some((name.clone(), without_secrets(&as_file(name, text.as_str()?)))));
+        .filter_map(|(name, text)| Some((name.clone(), as_file(name, text.as_str()?))));
     let containers = items(&object["spec"]["template"]["spec"]["containers"]).filter_map(|container| {
         let variables = items(&container["env"]).filter_map(|one| {
             Some(format!(
@@ -120,7 +155,7 @@ fn files(object: &Value) -> BTreeMap<String, String> {
             .filter_map(|word| Some(format!("{}\n", word.as_str()?)));
         Some((
             container["name"].as_str()?.to_owned(),
-            without_secrets(&String::from_iter(variables.chain(words))),
+            String::from_iter(variables.chain(words)),
         ))
     });
     data.chain(containers).collect()
@@ -135,23 +170,67 @@ fn as_file(key: &str, text: &str) -> String {
     }
 }
 
-/// It keeps the numbers of the lines.
-fn without_secrets(text: &str) -> String {
-    let is_secret = |line: &str| {
-        !line.contains("tokenFile")
-            && SECRETS
-                .iter()
-                .any(|word| line.replace("/secrets/", "").to_ascii_lowercase().contains(word))
-    };
-    text.lines()
-        .flat_map(|line| [if is_secret(line) { "" } else { line }, "\n"])
-        .collect()
-}
-
 fn changed(metadata: &Value) -> Option<Duration> {
     let time = |value: &Value| value.as_str()?.parse::<Timestamp>().ok();
     let writes = items(&metadata["managedFields"]).filter(|entry| entry["fieldsV1"]["f:status"].is_null());
     let last: Timestamp = writes.filter_map(|entry| time(&entry["time"])).max()?;
     (last.duration_since(time(&metadata["creationTimestamp"])?).as_secs() > 5)
         .then(|| Timestamp::now().duration_since(last).unsigned_abs())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// What a finding would show of the edit from `before` to `after`.
+    fn shown(file: &str, before: &str, after: &str) -> Vec<String> {
+        let config = ComponentConfig {
+            component: Component::Dns,
+            namespace: "kube-system".to_owned(),
+            object: "x".to_owned(),
+            workload: "x".to_owned(),
+            files: BTreeMap::from([(file.to_owned(), after.to_owned())]),
+            applied: BTreeMap::from([(file.to_owned(), before.to_owned())]),
+            changed: None,
+        };
+        let places = config.settings().map(|setting| config.place(&setting));
+        places
+            .chain(config.differences().map(|one| config.edit(&one)))
+            .collect()
+    }
+
+    #[test]
+    fn no_setting_of_a_component_shows_its_secret() {
+        for (file, line) in [
+            ("calico-node", "ETCD_PASS=@"),
+            ("calico-node", "HTTPS_PROXY=http://me:@@proxy:3128"),
+            ("net-conf.json", r#"{"Backend": {"PSKK": "@"}}"#),
+            ("Corefile", "aws_access_key AKIA @"),
+            ("Corefile", "credentials me @ {"),
+        ] {
+            let all: Vec<String> = shown(
+                file,
+                &line.replacen('@', "opensesame", 1),
+                &line.replacen('@', "abracadabra", 1),
+            );
+            assert!(
+                !all.is_empty() && !all.concat().contains("sesame") && !all.concat().contains("cadabra"),
+                "{all:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn harmless_settings_and_typos_are_shown() {
+        for (file, line) in [
+            ("Corefile", "loadbalanse"),
+            ("Corefile", "forwrd . 10.0.0.1 {"),
+            ("Corefile", "kubernetes cluster.local in-addr.arpa {"),
+            ("kubeconfig.conf", "server: https://10.0.0.1:6443"),
+            ("calico-node", "IP_AUTODETECTION_METHOD=interface=eth1"),
+            ("calico-node", "CALICO_IPV4POOL_IPIP=Never"),
+        ] {
+            assert_eq!(shown(file, line, line), [format!("x, {file}:1: {line}")]);
+        }
+    }
 }

@@ -2,22 +2,15 @@
 
 use std::{collections::BTreeMap, net::IpAddr};
 
-use futures::future::join_all;
-use upkeep::ssh::Host;
-use upkeep_node::health::{
-    Reading,
-    methods::{Setting, read},
-};
+use serde::{Deserialize, Serialize};
+use upkeep_node::health::{Reading, methods::Setting};
 
-use super::{Pod, Survey};
-use crate::{access::Access, decide::unread::Unread, facts::NftTable, traffic::is_of_cluster};
+use super::Pod;
 
 /// The file in which systemd-resolved names the real name servers.
 pub const RESOLVED: &str = "/run/systemd/resolve/resolv.conf";
-/// For how many nodes. More of them mostly share a cause.
-const MOST: usize = 8;
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Details {
     /// By the UID of a pod of the network.
     pub errors: BTreeMap<String, Vec<String>>,
@@ -48,72 +41,23 @@ impl Details {
         }
     }
 
-    fn of(own: &Reading, peer: Option<&Reading>, pods: &[&Pod]) -> Self {
+    pub(crate) fn of(node: &Reading, peer: Option<&Reading>, pods: &[&Pod]) -> Self {
         let errors = pods.iter().map(|Pod { id, container, .. }| {
             (
                 id.uid.clone(),
-                own.container_errors(&id.uid, &container.name, !container.has_exited),
+                node.container_errors(&id.uid, &container.name, !container.has_exited),
             )
         });
         Self {
             errors: errors.collect(),
-            kubelet: own.kubelet_settings(),
-            upstream: own.resolver_for_pods(),
-            resolved: own.name_servers(RESOLVED),
+            kubelet: node.kubelet_settings(),
+            upstream: node.resolver_for_pods(),
+            resolved: node.name_servers(RESOLVED),
             runtime: peer
                 .iter()
-                .flat_map(|peer| own.runtime_differences(peer))
+                .flat_map(|peer| node.runtime_differences(peer))
                 .map(|one| one.text())
                 .collect(),
-        }
-    }
-}
-
-impl Survey {
-    pub async fn read_nftables(&mut self, access: &Access) {
-        let is_foreign = |table: &NftTable| !is_of_cluster(&table.name) && table.name != "firewalld";
-        let nodes = access.locals().filter(|(_, local)| local.nft.iter().any(is_foreign));
-        let each = nodes.filter_map(|(node, _)| access.host(node)).map(async |host| {
-            let listed = read(&host, &[], |own, _| own.nftables().map(str::to_owned)).await;
-            (host.node().to_owned(), listed)
-        });
-        for (node, listed) in join_all(each).await {
-            match listed {
-                Ok(Some(rules)) => drop(self.nftables.insert(node, rules)),
-                Ok(None) => self.unread.push(Unread::note(format!("{node}: the rules of nftables"))),
-                Err(error) => self
-                    .unread
-                    .push(Unread::note(format!("the rules of nftables: {error}"))),
-            }
-        }
-    }
-
-    /// `peer` is a working node.
-    pub async fn read_details(&mut self, access: &Access, nodes: impl IntoIterator<Item = String>, peer: Option<&str>) {
-        let peer: Option<Host> = peer.and_then(|peer| access.host(peer));
-        let is_wanted =
-            |node: &String| self.hosts.contains_key(node) && (peer.is_some() || !self.details.contains_key(node));
-        let hosts = nodes
-            .into_iter()
-            .filter(is_wanted)
-            .filter_map(|node| access.host(&node));
-        let each = hosts.take(MOST).map(async |host| {
-            let pods: Vec<&Pod> = self
-                .pods
-                .iter()
-                .filter(|pod| pod.component.is_some() && pod.node == host.node())
-                .collect();
-            let details = read(&host, peer.as_slice(), |own, others| {
-                Details::of(own, others.first(), &pods)
-            })
-            .await;
-            details.map(|details| (host.node().to_owned(), details))
-        });
-        for result in join_all(each).await {
-            match result {
-                Ok((node, details)) => drop(self.details.insert(node, details)),
-                Err(error) => self.unread.push(Unread::note(format!("logs and settings: {error}"))),
-            }
         }
     }
 }

@@ -1,15 +1,16 @@
-//! Turns the output of `survey.sh` into facts. Pure.
+//! Turns the output of `details.sh` into facts. Pure.
 
 use std::{
     collections::BTreeMap,
     net::{IpAddr, SocketAddr},
 };
 
+use serde::{Deserialize, Serialize};
 use upkeep::ssh::sections;
 
 use super::rules::Rules;
-use crate::{
-    facts::Cluster,
+use crate::facts::{
+    Cluster,
     traffic::{BGP, annotated, internal_ip},
 };
 
@@ -17,8 +18,10 @@ use crate::{
 const PROXY_PORTS: [u16; 2] = [10_249, 10_256];
 
 /// An `Option` is empty if its fact is unread.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct HostFacts {
+    /// The whole script has failed.
+    pub is_unread: bool,
     /// By the path below `/proc/sys`.
     pub kernel: BTreeMap<String, String>,
     /// The paths and the contents. A file hides the later ones with its name.
@@ -47,26 +50,26 @@ pub struct HostFacts {
     /// Its status, if it is enabled.
     pub ufw: String,
     /// Whether a ping from the first address to the second has got an answer.
-    pub pings: BTreeMap<Pair, bool>,
+    pub pings: Vec<(Pair, bool)>,
     /// The commands that are missing, have failed, or have taken too long.
     pub failed: Vec<String>,
 }
 
 /// The other ends of those that are established.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Connections {
     pub bgp: Vec<IpAddr>,
     pub of_proxy: Vec<SocketAddr>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Sandbox {
     pub lacks_interface: bool,
     pub resolver: Resolver,
 }
 
 /// A `resolv.conf`.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Resolver {
     pub servers: Vec<IpAddr>,
     /// That of the cluster: `cluster.local`.
@@ -125,7 +128,22 @@ pub fn choices(cluster: &Cluster, node: &str, annotation: &str) -> Vec<Choice> {
 impl HostFacts {
     /// `command` can also be the beginning of one.
     pub fn has_failed(&self, command: &str) -> bool {
-        self.failed.iter().any(|failed| failed.starts_with(command))
+        self.is_unread || self.failed.iter().any(|failed| failed.starts_with(command))
+    }
+
+    pub fn unread() -> Self {
+        Self {
+            is_unread: true,
+            ..Self::default()
+        }
+    }
+
+    /// `None`: no such ping was sent.
+    pub fn answers(&self, way: Pair) -> Option<bool> {
+        self.pings
+            .iter()
+            .find(|(sent, _)| *sent == way)
+            .map(|(_, answer)| *answer)
     }
 
     pub fn parse(output: &[u8]) -> Self {

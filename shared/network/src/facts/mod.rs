@@ -1,23 +1,28 @@
-//! The facts that only `doctor` reads, beside the released ones of the library. A new fact goes here.
+//! What `doctor` knows of a cluster and its nodes. [`crate::access`] reads it.
 
-mod configs;
+pub(crate) mod configs;
 mod details;
 mod hosts;
-mod pods;
+pub(crate) mod pods;
 pub mod rules;
-mod services;
+pub(crate) mod services;
 #[cfg(all(test, target_os = "linux"))]
 #[allow(clippy::unwrap_used)]
 pub mod tests;
+pub mod traffic;
 mod upstreams;
 
-use std::{collections::BTreeMap, net::SocketAddr, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::SocketAddr,
+};
 
-use futures::future::join_all;
-use k8s_openapi::api::core::v1::Node;
-use kube::{ResourceExt as _, api::ListParams};
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use upkeep::{Result, finding::Level, ssh::Script};
+use upkeep::{record::Word, ssh::Script};
+use upkeep_node::health::methods::Followed;
+
+use crate::{decide::unread::Unread, topic::Topic};
 
 #[cfg(test)]
 pub use self::services::Endpoint;
@@ -26,24 +31,24 @@ pub use upkeep_cni::facts::*;
 pub use self::{
     configs::{ComponentConfig, FLANNEL_FILE, FLANNEL_MAP},
     details::{Details, RESOLVED},
-    hosts::{HostFacts, Resolver, choices},
-    pods::{Component, Pod},
+    hosts::{Choice, HostFacts, Resolver, choices},
+    pods::{Component, Pod, PodName, is_ready},
     services::{Port, Service},
     upstreams::Upstreams,
 };
-use crate::{
-    access::Access,
-    decide::unread::{Unread, unread},
-    gather::cluster::Reader,
-    traffic::{CALICO_ADDRESS, FLANNEL_ADDRESS},
-};
 
-const SCRIPT: Script = Script::on_node(include_str!("survey.sh")).reading();
+pub(crate) const SCRIPT: Script = Script::on_node(include_str!("details.sh")).reading();
 /// The default, for a user who may not read EndpointSlices.
 const TYPHA_PORT: u16 = 5_473;
 
-#[derive(Debug, Default)]
-pub struct Survey {
+/// `list` and a removal read only the first two fields.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Facts {
+    /// What the API server knows about CNIs.
+    pub cluster: Cluster,
+    /// What each node has of CNIs. Empty with `--no-ssh`.
+    pub machines: Vec<Machine>,
     pub not_ready: BTreeMap<String, NotReady>,
     /// Those that have not ended, and are not being deleted.
     pub pods: Vec<Pod>,
@@ -60,65 +65,60 @@ pub struct Survey {
     pub nftables: BTreeMap<String, String>,
     /// Only for the nodes whose rules differ from the Services, and only if the run may send packets.
     pub reached: Vec<Reached>,
+    /// The files of host-local, as lines `PATH SANDBOX`. Only for the nodes that have run out of addresses.
+    pub reservations: BTreeMap<String, String>,
+    /// `None` unless a node has run out of addresses.
+    pub ipam: Option<Ipam>,
+    /// Only after a symptom without a known cause.
+    pub followed: Vec<FollowedError>,
+    /// The node and the text of each possible lag in the reading before this one. `None`: there was none.
+    pub earlier: Option<BTreeSet<(String, String)>>,
     pub unread: Vec<Unread>,
 }
 
+/// The addresses that Calico has assigned.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Ipam {
+    /// The `spec` of each IPAMBlock.
+    pub blocks: Vec<Value>,
+    /// All pods, as `NAMESPACE/NAME`.
+    pub pods: BTreeSet<String>,
+}
+
+/// An error on a node, and what is wrong with the thing that it names.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct FollowedError {
+    pub node: String,
+    pub topic: Topic,
+    pub error: String,
+    pub cause: Followed,
+}
+
 /// A Service that has answered a pod of this node.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Reached {
     pub node: String,
     pub service: SocketAddr,
     /// `tcp`.
-    pub protocol: &'static str,
+    #[serde(deserialize_with = "upkeep::record::word")]
+    pub protocol: Word,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NotReady {
     Network,
     Other,
     Silent,
 }
 
-impl Survey {
-    pub async fn read(access: &Access, limit: Duration) -> Result<Self> {
-        let (survey, (hosts, gaps)) = futures::join!(Self::of_cluster(access), read_hosts(access, limit));
-        let mut survey = Self { hosts, ..survey? };
-        survey.unread.extend(gaps);
-        Ok(survey)
-    }
-
-    async fn of_cluster(access: &Access) -> Result<Self> {
-        let cluster: &Cluster = &access.cluster;
-        // Without an API server, each request would take its whole time again.
-        if cluster.unread.contains_key("nodes") {
-            return Ok(Self::default());
-        }
-        let reader = Reader::new(access.api()?);
-        let (not_ready, pods, pools) = futures::join!(
-            reader.list("nodes", "/api/v1/nodes", ListParams::default(), not_ready),
-            pods::read(&reader, cluster),
-            reader.list(
-                "ippools",
-                "/apis/crd.projectcalico.org/v1/ippools",
-                ListParams::default(),
-                Some
-            ),
-        );
-        let (services, configs) = futures::join!(services::read(&reader, &pods), configs::read(&reader, &pods));
-        let mut gaps: BTreeMap<String, String> = reader.unread();
-        gaps.retain(|what, _| !cluster.unread.contains_key(what));
-        let gaps = Cluster {
-            unread: gaps,
-            ..Cluster::default()
-        };
-        Ok(Self {
-            not_ready: not_ready.into_iter().collect(),
-            pods,
-            services,
-            configs,
-            pools,
-            unread: unread(&[], &gaps),
-            ..Self::default()
+impl Facts {
+    /// The nodes that were read as root, by name.
+    pub fn locals(&self) -> impl Iterator<Item = (&str, &Local)> {
+        self.machines.iter().filter_map(|machine| {
+            Some((
+                machine.node.as_str(),
+                machine.local.as_ref().ok().filter(|local| local.is_root)?,
+            ))
         })
     }
 
@@ -156,49 +156,4 @@ impl Survey {
             .and_then(|details| details.errors.get(&pod.id.uid))
             .map_or(&[], Vec::as_slice)
     }
-}
-
-fn not_ready(node: Node) -> Option<(String, NotReady)> {
-    let name: String = node.name_any();
-    let ready = node
-        .status?
-        .conditions?
-        .into_iter()
-        .find(|condition| condition.type_ == "Ready")?;
-    let state: NotReady = match ready.status.as_str() {
-        "True" => return None,
-        "False" if ready.message.is_some_and(|text| text.contains("NetworkReady=false")) => NotReady::Network,
-        "False" => NotReady::Other,
-        _ => NotReady::Silent,
-    };
-    Some((name, state))
-}
-
-async fn read_hosts(access: &Access, limit: Duration) -> (BTreeMap<String, HostFacts>, Vec<Unread>) {
-    let each = access
-        .locals()
-        .filter_map(|(name, _)| access.host(name))
-        .map(async |host| {
-            let ways = [FLANNEL_ADDRESS, CALICO_ADDRESS]
-                .into_iter()
-                .flat_map(|annotation| choices(&access.cluster, host.node(), annotation));
-            let input: String = ways
-                .flat_map(|way| [way.chosen, way.internal])
-                .map(|(from, to)| format!("{from} {to}\n"))
-                .collect();
-            let output = host.succeed(SCRIPT, input.as_bytes(), limit).await;
-            output.map(|output| (host.node().to_owned(), HostFacts::parse(&output)))
-        });
-    let (mut hosts, mut gaps) = (BTreeMap::new(), Vec::new());
-    for result in join_all(each).await {
-        match result {
-            Ok((node, facts)) => drop(hosts.insert(node, facts)),
-            Err(error) => gaps.push(Unread {
-                level: Level::Warn,
-                evidence: error.to_string(),
-                hint: error.evidence().next.clone(),
-            }),
-        }
-    }
-    (hosts, gaps)
 }

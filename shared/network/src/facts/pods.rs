@@ -7,13 +7,14 @@ use k8s_openapi::{
     jiff::{SignedDuration, Timestamp},
 };
 use kube::{ResourceExt as _, api::ListParams};
+use serde::{Deserialize, Serialize};
 
-use crate::{change::is_ready, facts::Cluster, gather::cluster::Reader, remedy::PodName};
+use crate::{facts::Cluster, gather::cluster::Reader};
 
 /// A program with a wrong setting exits within this time.
 const JUST: SignedDuration = SignedDuration::from_secs(10);
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Component {
     Flannel,
     Calico,
@@ -25,7 +26,7 @@ pub enum Component {
     Typha,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Pod {
     pub id: PodName,
     /// Empty while it has none.
@@ -45,7 +46,7 @@ pub struct Pod {
     pub container: Container,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Container {
     pub name: String,
     pub has_exited: bool,
@@ -53,6 +54,25 @@ pub struct Container {
     pub is_retrying: bool,
     /// Why the scheduler or the runtime does not start it.
     pub obstacle: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PodName {
+    pub namespace: String,
+    pub name: String,
+    pub uid: String,
+}
+
+impl std::fmt::Display for PodName {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(out, "{}/{}", self.namespace, self.name)
+    }
+}
+
+pub fn is_ready(pod: &core::Pod) -> bool {
+    let mut conditions = pod.status.iter().flat_map(|status| status.conditions.iter().flatten());
+    pod.metadata.deletion_timestamp.is_none()
+        && conditions.any(|condition| condition.type_ == "Ready" && condition.status == "True")
 }
 
 impl Component {
@@ -73,7 +93,7 @@ impl Component {
     }
 }
 
-pub(super) async fn read(reader: &Reader<'_>, cluster: &Cluster) -> Vec<Pod> {
+pub(crate) async fn read(reader: &Reader<'_>, cluster: &Cluster) -> Vec<Pod> {
     let params = ListParams::default().fields("status.phase!=Failed,status.phase!=Succeeded");
     reader
         .list("pods", "/api/v1/pods", params, |found: core::Pod| pod(&found, cluster))

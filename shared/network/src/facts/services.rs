@@ -7,11 +7,12 @@ use std::{
 
 use k8s_openapi::api::{core::v1 as core, discovery::v1::EndpointSlice};
 use kube::{ResourceExt as _, api::ListParams};
+use serde::{Deserialize, Serialize};
 
 use super::{Component, Pod};
 use crate::gather::cluster::Reader;
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Service {
     /// `default/kubernetes`.
     pub name: String,
@@ -24,7 +25,7 @@ pub struct Service {
     pub endpoints: Vec<Endpoint>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Port {
     pub name: String,
     /// `tcp`.
@@ -34,7 +35,7 @@ pub struct Port {
     pub node_port: Option<u16>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Endpoint {
     pub port_name: String,
     pub address: SocketAddr,
@@ -60,7 +61,7 @@ impl Service {
     }
 }
 
-pub(super) async fn read(reader: &Reader<'_>, pods: &[Pod]) -> Vec<Service> {
+pub(crate) async fn read(reader: &Reader<'_>, pods: &[Pod]) -> Vec<Service> {
     if !pods
         .iter()
         .any(|pod| matches!(pod.component, Some(Component::Proxy | Component::Dns)))

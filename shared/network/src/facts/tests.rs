@@ -33,7 +33,7 @@ pub fn run_with(programs: &[(&str, &str)], script: &str, input: &str) -> Vec<u8>
     shell.wait_with_output().unwrap().stdout
 }
 
-fn survey(programs: &[(&str, &str)], function: &str) -> HostFacts {
+fn host_facts(programs: &[(&str, &str)], function: &str) -> HostFacts {
     let text: String = SCRIPT.text();
     let (functions, _) = text.rsplit_once("\n{\n").unwrap();
     HostFacts::parse(&run_with(programs, &format!("{functions}\n{function}"), ""))
@@ -46,7 +46,7 @@ fn a_failed_program_is_named_and_its_output_is_not_used() {
         ("firewall-cmd", "echo public; exit 124"),
         ("ufw", "true"),
     ];
-    let host: HostFacts = survey(&programs, "firewalls");
+    let host: HostFacts = host_facts(&programs, "firewalls");
     assert!(host.has_failed("firewall-cmd --list-all-zones"), "{host:?}");
     assert_eq!(host.firewalld.1, "");
 }
@@ -55,7 +55,7 @@ fn a_failed_program_is_named_and_its_output_is_not_used() {
 fn a_connection_in_an_unknown_format_is_not_a_missing_one() {
     let connections = |ends: &str| {
         let ss: String = format!(r#"echo 'ESTAB 0 0 {ends} users:(("kube-proxy",pid=1,fd=3))'"#);
-        let host: HostFacts = survey(&[("ss", &ss), ("nft", "false")], "services");
+        let host: HostFacts = host_facts(&[("ss", &ss), ("nft", "false")], "services");
         host.connections.map(|all| all.of_proxy.len())
     };
     assert_eq!(connections("127.0.0.1:40000 127.0.0.1:6443"), Some(1));

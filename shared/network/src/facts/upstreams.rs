@@ -5,20 +5,17 @@ use std::{
     net::{IpAddr, SocketAddr},
 };
 
-use futures::future::join_all;
-use upkeep_node::health::{Reading, methods::read};
+use serde::{Deserialize, Serialize};
+use upkeep_node::health::Reading;
 
-use super::{Component, Pod, RESOLVED, Survey};
-use crate::{access::Access, decide::unread::Unread};
+use super::{Pod, RESOLVED};
 
-/// How many pods are read. They share their Corefile.
-const MOST: usize = 3;
 /// That of kubeadm's Corefile.
 const METRICS_PORT: u16 = 9_153;
 /// In seconds. CoreDNS checks a server that has failed twice a second, and each check takes up to two.
 const PAUSE: u8 = 3;
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Upstreams {
     /// Those that fail now.
     pub failing: BTreeSet<IpAddr>,
@@ -54,22 +51,22 @@ fn failed_server(error: &str) -> Option<IpAddr> {
 
 impl Upstreams {
     /// A log line outlives its cause, so the log decides only if the counters are unread. Nothing if both are.
-    fn of(own: &Reading, pod: &Pod, address: IpAddr) -> Option<Self> {
+    pub(crate) fn of(node: &Reading, pod: &Pod, address: IpAddr) -> Option<Self> {
         let url: String = format!("http://{}/metrics", SocketAddr::new(address, METRICS_PORT));
-        let errors: Vec<String> = own.container_errors(&pod.id.uid, &pod.container.name, true);
+        let errors: Vec<String> = node.container_errors(&pod.id.uid, &pod.container.name, true);
         let mut seen = Self::default();
-        if let Some(first) = own.dns_counters(&url, 0) {
+        if let Some(first) = node.dns_counters(&url, 0) {
             let before: BTreeMap<IpAddr, u64> = counter(first, "healthcheck_failures");
             let later: &str = if before.is_empty() {
                 ""
             } else {
-                own.dns_counters(&url, PAUSE)?
+                node.dns_counters(&url, PAUSE)?
             };
             let mut now: BTreeMap<IpAddr, u64> = counter(later, "healthcheck_failures");
             now.retain(|server, count| before.get(server) < Some(count));
             seen.failing = now.into_keys().collect();
             seen.answered = counter(first, "request_duration").into_keys().collect();
-        } else if !own.has_container_log(&pod.id.uid, &pod.container.name) {
+        } else if !node.has_container_log(&pod.id.uid, &pod.container.name) {
             return None;
         } else {
             let servers: Vec<IpAddr> = errors.iter().filter_map(|error| failed_server(error)).collect();
@@ -79,40 +76,17 @@ impl Upstreams {
         if seen.failing.is_empty() {
             return Some(seen);
         }
-        let usual: Vec<IpAddr> = own.name_servers("/etc/resolv.conf");
+        let usual: Vec<IpAddr> = node.name_servers("/etc/resolv.conf");
         seen.of_node = if usual.iter().any(IpAddr::is_loopback) {
-            own.name_servers(RESOLVED)
+            node.name_servers(RESOLVED)
         } else {
             usual
         };
         seen.of_node
-            .retain(|server| !server.is_loopback() && !own.lacks_route(*server));
-        seen.of_kubelet = own.resolver_for_pods();
+            .retain(|server| !server.is_loopback() && !node.lacks_route(*server));
+        seen.of_kubelet = node.resolver_for_pods();
         seen.error = errors.into_iter().rfind(|error| failed_server(error).is_some());
         Some(seen)
-    }
-}
-
-impl Survey {
-    pub async fn read_upstreams(&mut self, access: &Access) {
-        let pods = self
-            .pods_of(Component::Dns)
-            .filter(|pod| pod.is_ready && self.hosts.contains_key(&pod.node))
-            .filter_map(|pod| Some((pod, pod.address?, access.host(&pod.node)?)));
-        let each = pods.take(MOST).map(async |(pod, address, host)| {
-            let seen = read(&host, &[], |own, _| Upstreams::of(own, pod, address)).await;
-            let nothing = || format!("{}: its log and its counters are unread", pod.node);
-            let seen: Result<Upstreams, String> = seen
-                .map_err(|error| error.to_string())
-                .and_then(|seen| seen.ok_or_else(nothing));
-            seen.map(|seen| (pod.id.uid.clone(), seen))
-        });
-        for result in join_all(each).await {
-            match result {
-                Ok((uid, seen)) => drop(self.upstreams.insert(uid, seen)),
-                Err(why) => self.unread.push(Unread::note(format!("the errors of CoreDNS: {why}"))),
-            }
-        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use upkeep::{Error, Result, finding::Level, ssh::Host};
+use upkeep::{Error, Result, finding::Severity, ssh::Host};
 
 use super::{
     Fixer, kernel,
@@ -12,17 +12,17 @@ use super::{
 use crate::{
     access::Access,
     change::Edit,
-    checks::{Fix, Setting},
     decide::{
         claim::Context,
         configs::used,
         plan::{Batch, Plan},
         unread::unread,
     },
-    diagnosis::Diagnosis,
+    diagnosis::NetworkDiagnosis,
+    doctor::RepairState,
     facts::Backend,
     probe::Report,
-    remedy::{Remedy, Repair},
+    remedy::{Remedy, Repair, Setting},
 };
 
 /// The inverse of a change that was made.
@@ -33,32 +33,33 @@ pub enum Undo {
 }
 
 /// Why the problem may still exist.
-fn remaining(repair: &Repair, access: &Access, now: &Diagnosis) -> Option<String> {
+fn remaining(repair: &Repair, access: &Access, now: &NetworkDiagnosis) -> Option<String> {
     let machines: Vec<_> = access
+        .facts
         .machines
         .iter()
         .filter(|machine| repair.nodes.contains(&machine.node))
         .cloned()
         .collect();
-    let gap = unread(&machines, &access.cluster)
+    let gap = unread(&machines, &access.facts.cluster)
         .into_iter()
-        .find(|gap| gap.level >= Level::Warn);
+        .find(|gap| gap.severity >= Severity::Warning);
     let finding = now.findings.iter().find(|found| repair.is_for(found));
-    let unsurveyed: Option<&String> = repair
+    let without_details: Option<&String> = repair
         .nodes
         .iter()
-        .find(|node| access.local(node).is_some() && !now.survey.hosts.contains_key(*node));
+        .find(|node| access.local(node).is_some() && !access.facts.hosts.contains_key(*node));
     gap.map(|gap| gap.evidence)
-        .or(unsurveyed.map(|node| format!("node {node} was not read")))
+        .or(without_details.map(|node| format!("node {node} was not read")))
         .or(finding.map(|finding| finding.evidence.clone()))
 }
 
 impl Fixer<'_> {
     /// Reads until it sees as much as before the repairs, so that one slow answer undoes none.
-    pub(super) async fn examine(&self, access: &mut Access) -> Result<Diagnosis> {
+    pub(super) async fn examine(&self, access: &mut Access) -> Result<NetworkDiagnosis> {
         let mut wait = self.changer.permit.waiting();
         loop {
-            let now: Result<Diagnosis> = self.doctor.examine(access).await;
+            let now: Result<NetworkDiagnosis> = self.doctor.examine(access).await;
             let missing: Option<String> = now.as_ref().map_or_else(
                 |error| Some(error.to_string()),
                 |now| now.gaps().nth(self.gaps).map(|gap| gap.evidence.clone()),
@@ -71,15 +72,21 @@ impl Fixer<'_> {
     }
 
     /// Returns its state. `traffic` is the last probe.
-    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair, traffic: &mut Report) -> &'static str {
+    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair, traffic: &mut Report) -> RepairState {
         let (changer, mut made) = (&self.changer, Vec::<Undo>::new());
         let work = async {
             self.verified(access, repair, &mut made).await?;
             self.keeps(access, traffic).await
         };
-        let Err(error) = work.await else { return "applied" };
+        let Err(error) = work.await else {
+            return RepairState::Applied;
+        };
         changer.ui.error(&error);
-        let mut state = if made.is_empty() { "failed" } else { "undone" };
+        let mut state = if made.is_empty() {
+            RepairState::Failed
+        } else {
+            RepairState::Undone
+        };
         for undo in made.iter().rev() {
             let undone = match undo {
                 Undo::OnNode(host, batches) => changer.run(host, batches).await,
@@ -90,7 +97,7 @@ impl Fixer<'_> {
                 changer
                     .ui
                     .error(&error.hint("the change is not undone; the backup has the previous state"));
-                state = "failed";
+                state = RepairState::Failed;
             }
         }
         state
@@ -118,30 +125,28 @@ impl Fixer<'_> {
         let mut wait = self.changer.permit.waiting();
         let began = Instant::now();
         loop {
-            let now: Diagnosis = self.examine(access).await?;
+            let now: NetworkDiagnosis = self.examine(access).await?;
             let Some(why) = remaining(confirmed, access, &now) else {
                 break;
             };
             // A change of a node works at once, but a kubelet needs time to try its pods again.
             let has_waiting_pods: bool = began.elapsed() < SETTLING
                 && access
+                    .facts
                     .cluster
                     .pod_errors
                     .iter()
                     .any(|error| confirmed.nodes.contains(&error.node));
-            if matches!(confirmed.remedy, Remedy::Fix(Fix::OnNode { .. }) | Remedy::Kernel(_)) && !has_waiting_pods {
+            if matches!(confirmed.remedy, Remedy::OnNode { .. } | Remedy::Kernel(_)) && !has_waiting_pods {
                 return Err(Error::failed(format!("the repair of {} has not helped", confirmed.id)).caused_by(why));
             }
-            if matches!(confirmed.remedy, Remedy::Fix(Fix::Restart(_)) | Remedy::RestartUnit(_))
-                && !confirmed.problems.is_empty()
-                && began.elapsed() > SETTLING
-            {
+            if matches!(confirmed.remedy, Remedy::Restart(_) | Remedy::RestartUnit(_)) && began.elapsed() > SETTLING {
                 return Err(Error::failed(format!("the restart for {} has not helped", confirmed.id)).caused_by(why));
             }
             wait.pause(&format!("for the repair of {}", confirmed.id), &why).await?;
         }
         // The same fault can have crashed the agent on other nodes. If it has not, C29 reports them afterwards.
-        if let Remedy::Fix(Fix::Set(agent, _)) = &confirmed.remedy {
+        if let Remedy::Set(agent, _) = &confirmed.remedy {
             let crashed = agent
                 .unready
                 .iter()
@@ -158,7 +163,33 @@ impl Fixer<'_> {
     async fn make(&self, access: &Access, repair: &Repair, made: &mut Vec<Undo>) -> Result<()> {
         let changer = &self.changer;
         match &repair.remedy {
-            Remedy::Fix(fix) => self.make_fix(access, repair, fix, made).await?,
+            Remedy::OnNode { batches, undo, .. } => {
+                for node in &repair.nodes {
+                    let host: Host = access.reach(node)?;
+                    changer.save_node(&host).await?;
+                    made.extend((!undo.is_empty()).then(|| Undo::OnNode(host.clone(), undo.clone())));
+                    changer.run(&host, batches).await?;
+                }
+            }
+            Remedy::Restart(agent) => {
+                for node in &repair.nodes {
+                    changer.stop(agent, node).await?;
+                    changer.await_ready(agent, node).await?;
+                }
+            }
+            Remedy::Set(agent, setting) => {
+                let place = Place::of(agent, *setting);
+                let edit: Edit = place.edit(changer.get(&place.path, &place.name).await?);
+                changer.apply(&edit, "configured").await?;
+                made.extend(edit.is_needed().then_some(Undo::Edit(edit)));
+                changer.await_rollout(agent).await?;
+                for node in &repair.nodes {
+                    changer.await_ready(agent, node).await?;
+                    if let Setting::Backend(backend) = setting {
+                        self.delete_old_rules(access, &access.reach(node)?, *backend).await?;
+                    }
+                }
+            }
             Remedy::Kernel(steps) => {
                 for node in &repair.nodes {
                     kernel::change(changer, &access.reach(node)?, steps, made).await?;
@@ -198,44 +229,12 @@ impl Fixer<'_> {
         Ok(())
     }
 
-    async fn make_fix(&self, access: &Access, repair: &Repair, fix: &Fix, made: &mut Vec<Undo>) -> Result<()> {
-        let changer = &self.changer;
-        if let Fix::Set(agent, setting) = fix {
-            let place = Place::of(agent, *setting);
-            let edit = place.edit(changer.get(&place.path, &place.name).await?);
-            changer.apply(&edit, "configured").await?;
-            made.extend(edit.is_needed().then_some(Undo::Edit(edit)));
-            changer.await_rollout(agent).await?;
-        }
-        for node in &repair.nodes {
-            let host = access.reach(node)?;
-            match fix {
-                Fix::OnNode { batches, undo, .. } => {
-                    changer.save_node(&host).await?;
-                    made.extend((!undo.is_empty()).then(|| Undo::OnNode(host.clone(), undo.clone())));
-                    changer.run(&host, batches).await?;
-                }
-                Fix::Restart(agent) => {
-                    changer.stop(agent, node).await?;
-                    changer.await_ready(agent, node).await?;
-                }
-                Fix::Set(agent, setting) => {
-                    changer.await_ready(agent, node).await?;
-                    if let Setting::Backend(backend) = setting {
-                        self.delete_old_rules(access, &host, *backend).await?;
-                    }
-                }
-            }
-        }
-        Ok(())
-    }
-
     /// The kernel applies both back ends, and the old rules drop the packets of new pods.
     async fn delete_old_rules(&self, access: &Access, host: &Host, backend: Backend) -> Result<()> {
         let (changer, mut plan) = (&self.changer, None::<Plan>);
         let lacks = async || {
             plan = old_rules(
-                &Context::new(&changer.local(host).await?, &access.cluster, changer.catalogue),
+                &Context::new(&changer.local(host).await?, &access.facts.cluster, changer.catalogue),
                 backend,
             );
             Ok(plan

@@ -16,9 +16,8 @@ use upkeep::{
 use crate::{
     access::Access,
     change::{Changer, NetworkLock, Permitted},
-    diagnosis::Diagnosis,
-    doctor::{Doctor, Outcome, Repaired},
-    facts::Survey,
+    diagnosis::NetworkDiagnosis,
+    doctor::{Doctor, Outcome, RepairState, Repaired},
 };
 
 struct Fixer<'a> {
@@ -28,8 +27,6 @@ struct Fixer<'a> {
     gaps: usize,
     /// Whether the roles of the user allow temporary pods.
     starts_pods: bool,
-    /// That from before the repairs.
-    survey: Survey,
 }
 
 pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance, lock: NetworkLock) -> Result<Outcome> {
@@ -54,16 +51,19 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance, loc
             doctor,
             changer,
             gaps: diagnosis.gaps().count(),
-            survey: diagnosis.survey,
             starts_pods: match &access.pods {
                 Some(pods) => pods.is_allowed().await?,
                 None => false,
             },
         };
         let mut traffic = fixer.probe(access, &[]).await?;
-        for (repair, row) in repairs.iter().zip(&mut rows).filter(|(_, row)| row.state == "planned") {
+        for (repair, row) in repairs
+            .iter()
+            .zip(&mut rows)
+            .filter(|(_, row)| row.state == RepairState::Planned)
+        {
             row.state = Box::pin(fixer.repair(access, repair, &mut traffic)).await;
-            fixer.changer.ui.data(&format!("{} {}", repair.id, row.state));
+            fixer.changer.ui.data(&format!("{} {}", repair.id, row.state.word()));
         }
         fixer.changer.name_backup();
         (proof, diagnosis) = Box::pin(fixer.prove(access, &mut rows)).await?;
@@ -74,7 +74,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance, loc
 }
 
 /// A finding that is repaired is missing from the last report.
-fn show_causes(ui: &Ui, diagnosis: &Diagnosis) {
+fn show_causes(ui: &Ui, diagnosis: &NetworkDiagnosis) {
     for found in &diagnosis.findings {
         if diagnosis.repairs.iter().any(|repair| repair.id == found.id) {
             ui.paragraph(&escape(&format!("{}: {}", found.id, found.evidence)));
@@ -93,7 +93,8 @@ fn show(Doctor { ui, .. }: &Doctor<'_>, rows: &[Repaired]) -> usize {
             row.description
         ))
     };
-    let (planned, manual): (Vec<&Repaired>, Vec<&Repaired>) = rows.iter().partition(|row| row.state == "planned");
+    let (planned, manual): (Vec<&Repaired>, Vec<&Repaired>) =
+        rows.iter().partition(|row| row.state == RepairState::Planned);
     if !planned.is_empty() {
         ui.status("Repairs:");
         ui.steps(planned.iter().copied().map(line));

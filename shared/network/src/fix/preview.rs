@@ -5,10 +5,9 @@ use upkeep::{Result, access::Right, ui::list};
 use super::settings::{self, Place, flannel_network};
 use crate::{
     change::{Changer, Object, right},
-    checks::{Fix, Setting},
-    doctor::Repaired,
-    facts::{Agent, FLANNEL_MAP},
-    remedy::{KernelStep, PodName, Remedy, Repair},
+    doctor::{RepairState, Repaired},
+    facts::{Agent, FLANNEL_MAP, PodName},
+    remedy::{KernelStep, Remedy, Repair, Setting},
 };
 
 impl Changer<'_> {
@@ -66,8 +65,8 @@ impl Changer<'_> {
                     .is_pod()
                     .then(|| "that cuts off the kubelet, so connect by SSH".to_owned()),
             ),
-            Remedy::Fix(Fix::OnNode { text, .. }) => (text.clone(), None),
-            Remedy::Fix(Fix::Restart(agent)) => {
+            Remedy::OnNode { text, .. } => (text.clone(), None),
+            Remedy::Restart(agent) => {
                 rights.push(right("delete", "", "pods", Some(&agent.namespace)));
                 (
                     format!(
@@ -82,7 +81,7 @@ impl Changer<'_> {
                     None,
                 )
             }
-            Remedy::Fix(Fix::Set(agent, setting)) => {
+            Remedy::Set(agent, setting) => {
                 let (place, has_rules) = (Place::of(agent, *setting), matches!(setting, Setting::Backend(_)));
                 let edit = place.edit(self.get(&place.path, &place.name).await?);
                 let text = format!("set {} in {}", place.assignment(), edit.object);
@@ -115,7 +114,11 @@ impl Changer<'_> {
         Ok(Repaired {
             id: repair.id,
             nodes: repair.nodes.iter().cloned().collect(),
-            state: if obstacle.is_some() { "manual" } else { "planned" },
+            state: if obstacle.is_some() {
+                RepairState::Manual
+            } else {
+                RepairState::Planned
+            },
             description: obstacle.map_or_else(|| text.clone(), |why| format!("cannot {text}: {why}")),
         })
     }

@@ -7,8 +7,8 @@ use upkeep::{Error, Result};
 use super::Fixer;
 use crate::{
     access::Access,
-    diagnosis::Diagnosis,
-    doctor::Repaired,
+    diagnosis::NetworkDiagnosis,
+    doctor::{RepairState, Repaired},
     probe::{Report, Sent},
 };
 
@@ -19,7 +19,7 @@ impl Fixer<'_> {
     /// Each of `fresh` starts a new pod, if the user may create one.
     pub(super) async fn probe(&self, access: &Access, fresh: &[&str]) -> Result<Report> {
         let fresh: &[&str] = if self.starts_pods { fresh } else { &[] };
-        self.doctor.probe(access, fresh, self.starts_pods, &self.survey).await
+        self.doctor.probe(access, fresh, self.starts_pods).await
     }
 
     /// Fails if a path that has worked before does not come back.
@@ -43,7 +43,7 @@ impl Fixer<'_> {
                     .iter()
                     .any(|sent| sent.works == Some(false) && has_worked(sent))
                 {
-                    return Err(now.problems().fold(
+                    return Err(now.doubts().into_iter().fold(
                         Error::failed("the repair has stopped traffic that worked"),
                         |error, (why, _)| error.caused_by(why),
                     ));
@@ -59,8 +59,11 @@ impl Fixer<'_> {
         &self,
         access: &mut Access,
         rows: &mut [Repaired],
-    ) -> Result<(Option<Report>, Diagnosis)> {
-        let applied: Vec<&mut Repaired> = rows.iter_mut().filter(|row| row.state == "applied").collect();
+    ) -> Result<(Option<Report>, NetworkDiagnosis)> {
+        let applied: Vec<&mut Repaired> = rows
+            .iter_mut()
+            .filter(|row| row.state == RepairState::Applied)
+            .collect();
         let nodes: Vec<&str> = applied.iter().flat_map(|row| &row.nodes).map(String::as_str).collect();
         if nodes.is_empty() {
             return Ok((None, self.examine(access).await?));
@@ -70,12 +73,12 @@ impl Fixer<'_> {
             began.elapsed() < SETTLING && wait.pause("for new pods and their traffic", why).await.is_ok()
         };
         let mut report: Report = self.probe(access, &nodes).await?;
-        while let Some(lost) = report.findings.first()
+        while let Some(lost) = report.findings().first()
             && pauses(&lost.evidence).await
         {
             report = self.probe(access, &nodes).await?;
         }
-        let mut now: Diagnosis = self.examine(access).await?;
+        let mut now: NetworkDiagnosis = self.examine(access).await?;
         while let Some(symptom) = now.findings.iter().find(|finding| finding.topic.is_symptom())
             && pauses(&symptom.evidence).await
         {
@@ -94,10 +97,10 @@ impl Fixer<'_> {
             ));
         }
         for row in proven {
-            row.state = "fixed";
+            row.state = RepairState::Fixed;
             self.changer.ui.data(&format!("{} fixed", row.id));
         }
-        if report.problems().next().is_none() {
+        if report.doubts().is_empty() {
             for row in unproven {
                 self.changer.ui.note(&format!(
                     "{} stays applied: not each of its nodes has sent a packet",
@@ -119,7 +122,7 @@ fn proves(report: &Report, nodes: &[String]) -> bool {
             .iter()
             .any(|sent| sent.from_node == *node && sent.works == Some(true))
     };
-    report.problems().next().is_none() && nodes.iter().all(has_sent)
+    report.doubts().is_empty() && nodes.iter().all(has_sent)
 }
 
 #[cfg(test)]

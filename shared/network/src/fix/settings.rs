@@ -6,13 +6,13 @@ use upkeep::access::Right;
 
 use crate::{
     change::{Edit, Object, right},
-    checks::Setting,
     decide::{
         Claim, Item,
         claim::{Context, owned},
         plan::{self, Plan},
     },
     facts::{Agent, Backend, FLANNEL_FILE},
+    remedy::Setting,
 };
 
 /// A setting in the object that owns it.

@@ -48,7 +48,7 @@ pub enum Purpose {
 }
 
 /// Which findings the user wants.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, serde::Serialize, serde::Deserialize)]
 pub struct Scope {
     /// The names of nodes. Empty: all.
     pub nodes: Vec<String>,

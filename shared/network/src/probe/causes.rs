@@ -5,11 +5,14 @@ use std::{
     net::{IpAddr, Ipv4Addr, SocketAddr},
 };
 
-use upkeep::ui::{command, command_on};
-use upkeep_node::health::methods::{is_plain, on_node};
+use upkeep::{
+    hint::{Hints, on_node, run, say},
+    ui::{command, command_on},
+};
+use upkeep_node::health::methods::is_plain;
 
 use super::facts::{Answer, BURST, End, Filters, Kind, Node, Packet, Sandbox, Targets};
-use crate::topic::Topic;
+use crate::{problem::Problem, topic::Topic};
 
 /// The gateway of the pods of Calico. The node answers for it by proxy ARP.
 const PROXIED: IpAddr = IpAddr::V4(Ipv4Addr::new(169, 254, 1, 1));
@@ -17,16 +20,8 @@ const TUNNELS: [&str; 4] = ["vxlan.calico", "tunl0", "flannel.1", "cilium_vxlan"
 /// The CNI of a node with one of these can implement Services by BPF programs.
 const BPF_LINKS: [&str; 2] = ["cilium_host", "bpfin.cali"];
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cause<'a> {
-    pub node: &'a str,
-    pub text: String,
-    pub hint: String,
-    pub topic: Topic,
-}
-
-impl Cause<'_> {
-    pub fn about(self, topic: Topic) -> Self {
+impl Problem {
+    pub(super) fn about(self, topic: Topic) -> Self {
         Self { topic, ..self }
     }
 }
@@ -38,17 +33,13 @@ pub struct Network<'a> {
     holders: BTreeMap<IpAddr, Vec<String>>,
 }
 
-pub fn cause<'a>(node: &'a Node, text: String, hint: impl Into<String>) -> Cause<'a> {
-    Cause {
-        node: &node.name,
-        text,
-        hint: hint.into(),
-        topic: Topic::Path,
-    }
+/// The report gives it the ID of the check whose packet it explains.
+pub fn cause(node: &Node, text: String, hint: impl Into<Hints>) -> Problem {
+    Problem::new(Kind::PodToPod.check(), Topic::Path, &node.name, text).hint(hint)
 }
 
-fn as_root(program: &str, words: &[&str]) -> String {
-    format!("on the node, as root: '{}'", command(program, words.iter().copied()))
+fn as_root(node: &Node, program: &str, words: &[&str]) -> Hints {
+    on_node(&node.name, command(program, words.iter().copied()))
 }
 
 impl<'a> Network<'a> {
@@ -85,7 +76,7 @@ impl<'a> Network<'a> {
                 pod, address, stack, ..
             },
         ): End<'a>,
-    ) -> Option<Cause<'a>> {
+    ) -> Option<Problem> {
         let (address, inner) = (*address, stack.link_with(*address)?);
         let outer = node.stack.links.iter().find(|link| Some(link.index) == inner.peer);
         let bridge = outer.and_then(|link| node.stack.link(link.master.as_ref()?));
@@ -105,7 +96,7 @@ impl<'a> Network<'a> {
                 .filter(|_| way_out.is_some_and(|route| route.gateway == Some(PROXIED)))?
                 .name;
             let is_off = |link: &str| node.off.contains(&format!("ipv4/conf/{link}/proxy_arp"));
-            let hint = as_root("sysctl -w", &[&format!("net/ipv4/conf/{name}/proxy_arp=1")]);
+            let hint = as_root(node, "sysctl -w", &[&format!("net/ipv4/conf/{name}/proxy_arp=1")]);
             return (is_off(name) && is_off("all")).then(|| {
                 cause(
                     node,
@@ -115,15 +106,11 @@ impl<'a> Network<'a> {
             });
         };
         let delete = command_on("kubectl delete", "pod", &pod.name, Some(&pod.namespace), &[]);
-        Some(cause(
-            node,
-            text,
-            format!("if a controller creates the pod again: '{delete}'"),
-        ))
+        Some(cause(node, text, run("if a controller creates the pod again", &delete)))
     }
 
     /// Nothing if neither end shows a reason.
-    pub fn explain(&self, packet: &Packet<'a>, answer: &Answer) -> Option<Cause<'a>> {
+    pub fn explain(&self, packet: &Packet<'a>, answer: &Answer) -> Option<Problem> {
         let (node, ends) = (packet.from.0, || [Some(packet.from), packet.to].into_iter().flatten());
         match (packet.kind, answer) {
             (Kind::Dns | Kind::OutsideName, Answer::Wrong(code)) => {
@@ -156,7 +143,7 @@ impl<'a> Network<'a> {
     }
 
     /// In some clouds, the default route leads to all pods.
-    fn missing_route(&self, node: &'a Node, (other, sandbox): End<'a>) -> Option<Cause<'a>> {
+    fn missing_route(&self, node: &'a Node, (other, sandbox): End<'a>) -> Option<Problem> {
         let address = sandbox.address;
         let is_usual = || {
             node.sandboxes.iter().any(|own| other.stack.knows(own.address))
@@ -177,7 +164,7 @@ impl<'a> Network<'a> {
         })
     }
 
-    fn service_fault(&self, packet: &Packet<'a>) -> Option<Cause<'a>> {
+    fn service_fault(&self, packet: &Packet<'a>) -> Option<Problem> {
         let (node, address) = (packet.from.0, packet.address);
         if matches!(packet.kind, Kind::Dns | Kind::OutsideName) && !self.targets.has_ready_dns {
             return Some(
@@ -216,26 +203,29 @@ impl<'a> Network<'a> {
             cause(
                 node,
                 text,
-                command("kubectl logs", ["-n", "kube-system", "-l", "k8s-app=kube-proxy"]),
+                run(
+                    "",
+                    command("kubectl logs", ["-n", "kube-system", "-l", "k8s-app=kube-proxy"]),
+                ),
             )
             .about(packet.kind.loss()),
         )
     }
 }
 
-fn dns_pods(verb: &str) -> String {
-    command(verb, ["-n", "kube-system", "-l", "k8s-app=kube-dns"])
+fn dns_pods(verb: &str) -> Hints {
+    run("", command(verb, ["-n", "kube-system", "-l", "k8s-app=kube-dns"]))
 }
 
-fn link_down<'a>(node: &'a Node, name: &str) -> Cause<'a> {
+fn link_down(node: &Node, name: &str) -> Problem {
     cause(
         node,
         format!("the link {name} is down"),
-        as_root("ip link set", &[name, "up"]),
+        as_root(node, "ip link set", &[name, "up"]),
     )
 }
 
-fn node_fault(node: &Node, to: SocketAddr) -> Option<Cause<'_>> {
+fn node_fault(node: &Node, to: SocketAddr) -> Option<Problem> {
     let mut links = node.stack.links.iter().filter(|link| {
         link.name != "lo" && (link.addresses.iter().any(IpAddr::is_ipv4) || link.name == "cilium_vxlan")
     });
@@ -257,7 +247,7 @@ fn node_fault(node: &Node, to: SocketAddr) -> Option<Cause<'_>> {
     Some(cause(
         node,
         format!("forwarding is off: {setting} is 0"),
-        as_root("sysctl -w", &[&format!("{setting}=1")]),
+        as_root(node, "sysctl -w", &[&format!("{setting}=1")]),
     ))
 }
 
@@ -274,7 +264,7 @@ pub fn dropping([before, after, mut last]: [Filters; 3]) -> Filters {
     last
 }
 
-fn filter_rule<'a>(kind: Kind, nodes: impl Iterator<Item = &'a Node>) -> Option<Cause<'a>> {
+fn filter_rule<'a>(kind: Kind, nodes: impl Iterator<Item = &'a Node>) -> Option<Problem> {
     let rules = nodes.flat_map(|node| {
         node.filters
             .iter()
@@ -290,25 +280,18 @@ fn filter_rule<'a>(kind: Kind, nodes: impl Iterator<Item = &'a Node>) -> Option<
         );
     }
     let deletion = node.filters.as_ref()?.deletions.get(rule).filter(|line| is_plain(line));
-    let step: Option<String> = node
+    let step: Option<Hints> = node
         .traffic
         .opening(&node.name, rule)
-        .or(deletion.map(|line| format!("to delete the rule, {}", on_node(&node.name, line))));
+        .or(deletion.map(|line| on_node(&node.name, line).prefixed("to delete the rule")));
     let allow: String = match Kind::BEYOND.contains(&kind) {
         true => "unless that is intended, allow them".to_owned(),
         false => format!("allow all protocols between pods, and {} between nodes", node.traffic),
     };
-    Some(
-        cause(
-            node,
-            text,
-            step.iter().fold(allow, |allow, step| format!("{allow}; {step}")),
-        )
-        .about(Topic::Filter),
-    )
+    Some(cause(node, text, say(allow).and(step.unwrap_or_default())).about(Topic::Filter))
 }
 
-fn too_large<'a>(packet: &Packet<'a>) -> Cause<'a> {
+fn too_large(packet: &Packet<'_>) -> Problem {
     let text = format!(
         "small packets of its pods arrive, but not those of their full MTU, {} bytes",
         packet.full_size()

@@ -10,10 +10,9 @@ use serde::Serialize;
 
 use crate::{
     descriptions::PROBED,
-    facts::{Resolver, rules::Rules},
+    facts::{Resolver, rules::Rules, traffic::Traffic},
     options::Server,
     topic::Topic,
-    traffic::Traffic,
 };
 
 /// How many packets stand out in a counter that other traffic raises too.

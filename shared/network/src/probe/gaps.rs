@@ -2,17 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::{finding::Level, ui::list};
+use upkeep::{finding::Severity, ui::list};
 
 use super::{
     causes::Network,
     facts::{Kind, Lack, Packet},
     report::{Report, unread},
 };
-use crate::{
-    decide::unread::Unread,
-    topic::{Found, Topic, on_nodes},
-};
+use crate::{decide::unread::Unread, problem::Problem, topic::Topic};
 
 impl<'a> Network<'a> {
     /// The rule that has dropped a packet can be among these.
@@ -33,7 +30,7 @@ impl<'a> Network<'a> {
                 Lack::Incomplete => "does not show all",
             };
             Unread {
-                level: Level::Info,
+                severity: Severity::Info,
                 ..unread(
                     format!("{}: the rules that drop packets; {program} {why}", list(names, 5)),
                     "",
@@ -68,15 +65,11 @@ impl<'a> Network<'a> {
                 ));
             }
             if !nodes.is_empty() {
-                let finding = on_nodes(
-                    Kind::Outside.check(),
-                    nodes,
-                    &format!("the node itself cannot resolve {}", server.host),
-                );
-                report.findings.push(Found::new(
-                    Topic::LostOutside,
-                    finding.hint("check the name, and /etc/resolv.conf there"),
-                ));
+                let text: String = format!("the node itself cannot resolve {}", server.host);
+                report.problems.extend(nodes.iter().map(|node| {
+                    Problem::new(Kind::Outside.check(), Topic::LostOutside, node, &text)
+                        .hint("check the name, and /etc/resolv.conf there")
+                }));
             } else if unknown.is_empty() && !packets.iter().any(|packet| packet.kind == Kind::Outside) {
                 report.unread.push(unread(
                     format!("no pod has an address from which it can connect to {server}"),
@@ -94,7 +87,7 @@ impl<'a> Network<'a> {
                 "pod {pod} uses the name server {server}, outside of the cluster; the probe has asked the Service instead"
             );
             report.unread.push(Unread {
-                level: Level::Info,
+                severity: Severity::Info,
                 ..unread(
                     text,
                     "if its kubelet has another clusterDNS by now, create the pod again",

@@ -17,7 +17,7 @@ mod tests;
 use std::{collections::BTreeSet, time::Duration};
 
 use futures::{StreamExt as _, future::join_all, stream};
-use upkeep::{Error, Result, finding::Level, pods::Role, ssh::Script, ui::Ui};
+use upkeep::{Error, Result, finding::Severity, pods::Role, ssh::Script, ui::Ui};
 
 use self::{
     causes::Network,
@@ -33,10 +33,12 @@ pub use self::{
 use crate::{
     access::Access,
     decide::unread::Unread,
-    facts::{RangeSource, Service},
+    facts::{
+        RangeSource, Service,
+        traffic::{Traffic, cidrs, internal_ip},
+    },
     gather::cluster::Reader,
     options::Server,
-    traffic::{Traffic, cidrs, internal_ip},
 };
 
 const SCRIPT: Script = Script::on_node(include_str!("probe.sh")).reading();
@@ -110,7 +112,7 @@ impl Probe<'_> {
             let text: &str =
                 "NodePorts are untested: none of them uses TCP, has 1 to 20 Ready endpoints, and is free of policies";
             gaps.push(Unread {
-                level: Level::Info,
+                severity: Severity::Info,
                 ..unread(text.to_owned(), "")
             });
         }
@@ -151,7 +153,11 @@ impl Probe<'_> {
         report.unread.extend(
             empty
                 .map(|node| Unread {
-                    level: if self.needs_each_node { Level::Warn } else { Level::Info },
+                    severity: if self.needs_each_node {
+                        Severity::Warning
+                    } else {
+                        Severity::Info
+                    },
                     ..unread(format!("{}: found no pod to send from", node.name), "")
                 })
                 .chain(gaps),
@@ -162,7 +168,9 @@ impl Probe<'_> {
     async fn targets(&self) -> Result<std::result::Result<Targets, Unread>> {
         let reader = Reader::new(self.access.api()?);
         let mut targets: Targets = targets::read(&reader).await;
-        targets.service_cidrs = cidrs(&self.access.cluster, |source| *source == RangeSource::ServiceSubnet);
+        targets.service_cidrs = cidrs(&self.access.facts.cluster, |source| {
+            *source == RangeSource::ServiceSubnet
+        });
         targets.node_port = targets::node_port(self.beyond.services, &targets.guarded);
         targets.outside = self
             .beyond
@@ -196,10 +204,11 @@ impl Probe<'_> {
                 traffic: self
                     .access
                     .local(name)
-                    .map(|local| Traffic::of(local, &self.access.cluster).with_typha(self.beyond.typha_port))
+                    .map(|local| Traffic::of(local, &self.access.facts.cluster).with_typha(self.beyond.typha_port))
                     .unwrap_or_default(),
                 address: self
                     .access
+                    .facts
                     .cluster
                     .nodes
                     .iter()
@@ -243,6 +252,7 @@ impl Probe<'_> {
         // Where other pods get no sandbox, one more would only cost its time limit.
         let starts_pods = |node: &Node| {
             self.access
+                .facts
                 .cluster
                 .pod_errors
                 .iter()
@@ -266,10 +276,10 @@ impl Probe<'_> {
             match pod {
                 Ok(pod) => targets.pods.extend(targets::pod(pod, true)),
                 Err(error) if !self.lacks_pod(node, targets) => gaps.push(Unread {
-                    level: if pods.check_possible(&node.name).await.is_ok() {
-                        Level::Warn
+                    severity: if pods.check_possible(&node.name).await.is_ok() {
+                        Severity::Warning
                     } else {
-                        Level::Info
+                        Severity::Info
                     },
                     ..unread(
                         format!(

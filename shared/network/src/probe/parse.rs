@@ -5,10 +5,7 @@ use std::{net::IpAddr, str::FromStr};
 use upkeep::ssh::sections;
 
 use super::facts::{Answer, Filters, Kind, Lack, Link, Node, Packet, Route, Sandbox, Stack, Targets};
-use crate::{
-    facts::{Resolver, rules::Rules},
-    traffic::network,
-};
+use crate::facts::{Resolver, rules::Rules, traffic::network};
 
 pub fn node(name: &str, output: &[u8], targets: &Targets) -> Node {
     let mut node = Node {

@@ -1,4 +1,4 @@
-//! Turns the answers into findings: one for each cause. Pure.
+//! Turns the answers into problems. Pure.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -6,22 +6,23 @@ use std::{
 };
 
 use serde::Serialize;
-use upkeep::{finding::Level, ui::list};
+use upkeep::{finding::Severity, ui::list};
 
 use super::{
-    causes::{Cause, Network, cause},
+    causes::{Network, cause},
     facts::{Answer, Kind, Packet, Targets},
 };
 use crate::{
     decide::unread::Unread,
     facts::Reached,
-    topic::{Found, Topic, on_nodes},
+    problem::{Problem, findings},
+    topic::Found,
 };
 
 #[derive(Debug, Default)]
 pub struct Report {
     pub packets: Vec<Sent>,
-    pub findings: Vec<Found>,
+    pub problems: Vec<Problem>,
     pub unread: Vec<Unread>,
 }
 
@@ -68,30 +69,30 @@ impl Report {
         each.collect()
     }
 
+    pub fn findings(&self) -> Vec<Found> {
+        findings(&self.problems)
+    }
+
     /// Why the network is not known to work, each with its hint.
-    pub fn problems(&self) -> impl Iterator<Item = (&str, &str)> {
-        let found = self
-            .findings
-            .iter()
-            .map(|finding| (&*finding.evidence, finding.hint.as_deref().unwrap_or_default()));
-        found.chain(
-            self.unread
-                .iter()
-                .filter(|gap| gap.level >= Level::Warn)
-                .map(|gap| (&*gap.evidence, &*gap.hint)),
-        )
+    pub fn doubts(&self) -> Vec<(String, String)> {
+        let lost = self
+            .findings()
+            .into_iter()
+            .map(|found| (found.evidence.clone(), found.hints.to_string()));
+        let gaps = self.unread.iter().filter(|gap| gap.severity >= Severity::Warning);
+        lost.chain(gaps.map(|gap| (gap.evidence.clone(), gap.hint.clone())))
+            .collect()
     }
 }
 
 pub fn unread(evidence: String, hint: impl Into<String>) -> Unread {
     Unread {
-        level: Level::Warn,
+        severity: Severity::Warning,
         evidence,
         hint: hint.into(),
     }
 }
 
-type Check = (&'static str, Topic);
 /// Two nodes, and whether it is IPv6.
 type Pair<'a> = (&'a str, &'a str, bool);
 
@@ -111,7 +112,8 @@ impl<'a> Network<'a> {
             .filter(|(packet, answer)| packet.kind == Kind::PodToPod && **answer == Answer::Lost);
         let cut: BTreeSet<Pair<'_>> = lost.map(|(packet, _)| pair(packet)).collect();
         let mut report = Report::default();
-        let mut causes: BTreeMap<(String, String), (Check, BTreeSet<&str>)> = BTreeMap::new();
+        // One cause can stop the packets of several checks. It is reported once, for the first of them.
+        let mut checks: BTreeMap<String, &str> = BTreeMap::new();
         let mut unknown: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         let failing = |kind: Kind| {
             packets
@@ -152,12 +154,7 @@ impl<'a> Network<'a> {
                 address: packet.address.ip(),
                 works: judged.is_ok().then_some(*answer == Answer::Works),
             });
-            let Cause {
-                node,
-                text,
-                hint,
-                topic,
-            } = match judged {
+            let mut problem: Problem = match judged {
                 Ok(Some(cause)) => cause,
                 // DNS runs in pods.
                 Ok(None)
@@ -173,24 +170,11 @@ impl<'a> Network<'a> {
                     continue;
                 }
             };
-            causes
-                .entry((
-                    if packet.address.is_ipv6() {
-                        format!("IPv6: {text}")
-                    } else {
-                        text
-                    },
-                    hint,
-                ))
-                .or_insert(((packet.kind.check(), topic), BTreeSet::new()))
-                .1
-                .insert(node);
-        }
-        for ((text, hint), ((id, topic), names)) in causes {
-            let nodes: Vec<String> = names.into_iter().map(str::to_owned).collect();
-            report
-                .findings
-                .push(Found::new(topic, on_nodes(id, nodes, &text).hint(hint)));
+            if packet.address.is_ipv6() {
+                problem.text.insert_str(0, "IPv6: ");
+            }
+            problem.id = checks.entry(problem.text.clone()).or_insert(packet.kind.check());
+            report.problems.push(problem);
         }
         self.add_unsent(packets, &mut report);
         if answers.contains(&Answer::Lost) {
@@ -205,7 +189,7 @@ impl<'a> Network<'a> {
     }
 
     /// The error says why the answer proves nothing.
-    fn judge<'t>(&self, packet: &Packet<'a>, answer: &'t Answer) -> Result<Option<Cause<'a>>, &'t str> {
+    fn judge<'t>(&self, packet: &Packet<'a>, answer: &'t Answer) -> Result<Option<Problem>, &'t str> {
         let found = match answer {
             Answer::Works => return Ok(None),
             Answer::Unknown(why) => return Err(why),
@@ -227,7 +211,7 @@ impl<'a> Network<'a> {
 }
 
 /// Calico, kube-router and Weave Net enforce policies by rules that count what they drop.
-fn is_rule_of_policy(cause: &Cause<'_>) -> bool {
+fn is_rule_of_policy(cause: &Problem) -> bool {
     [
         "cali:",
         "nftables ip calico ",
@@ -239,7 +223,7 @@ fn is_rule_of_policy(cause: &Cause<'_>) -> bool {
     .any(|mark| cause.text.contains(mark))
 }
 
-fn unexplained<'a>(packet: &Packet<'a>, cut: &BTreeSet<Pair<'_>>, targets: &Targets) -> Cause<'a> {
+fn unexplained(packet: &Packet<'_>, cut: &BTreeSet<Pair<'_>>, targets: &Targets) -> Problem {
     let node = packet.from.0;
     let allow: String = format!(
         "a guess: a firewall or a security group; allow all protocols between pods, and {} between nodes",

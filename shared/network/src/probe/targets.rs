@@ -11,7 +11,10 @@ use k8s_openapi::api::core::v1 as core;
 use kube::{ResourceExt as _, api::ListParams};
 
 use super::facts::{NodePort, Pod, Targets};
-use crate::{change::is_ready, facts::Service, gather::cluster::Reader};
+use crate::{
+    facts::{Service, is_ready},
+    gather::cluster::Reader,
+};
 
 const POLICIES: [&str; 7] = [
     "networking.k8s.io/v1/networkpolicies",

@@ -1,6 +1,6 @@
 use std::net::{IpAddr, SocketAddr};
 
-use upkeep::finding::Level;
+use upkeep::finding::Severity;
 
 use super::{
     Report,
@@ -80,10 +80,10 @@ fn only_a_service_that_answers_is_reached() {
 #[test]
 fn a_policy_can_deny_the_queries_to_dns() {
     let lost = |guarded: &[&str]| report(node(Filters::default()), &targets(guarded), Kind::Dns, Answer::Lost);
-    assert_eq!(lost(&["records"]).findings.len(), 1);
+    assert_eq!(lost(&["records"]).findings().len(), 1);
     let denied: Report = lost(&["kube-system"]);
     assert!(
-        denied.findings.is_empty() && denied.unread[0].evidence.contains("policy may deny"),
+        denied.findings().is_empty() && denied.unread[0].evidence.contains("policy may deny"),
         "{denied:?}"
     );
 }
@@ -96,7 +96,7 @@ fn the_rule_of_a_policy_is_no_fault() {
             ..Filters::default()
         };
         report(node(filters), &targets(&[""]), Kind::Service, Answer::Lost)
-            .findings
+            .findings()
             .len()
     };
     assert_eq!(lost("nftables ip calico drop"), 0);
@@ -114,11 +114,11 @@ fn a_rule_is_not_missing_if_a_program_has_not_shown_its_rules() {
             Answer::Lost,
         )
     };
-    assert!(lost("services 0 \n\n").findings[0].evidence.contains("has no rule"));
+    assert!(lost("services 0 \n\n").findings()[0].evidence.contains("has no rule"));
     for (section, why) in [("failed", "nft does not show all"), ("absent", "nft is not installed")] {
         let unknown: Report = lost(&format!("services 0 \n\n{section} 0 nft\n\n"));
-        assert!(!unknown.findings[0].evidence.contains("has no rule"), "{unknown:?}");
-        assert!(unknown.unread[0].level == Level::Info && unknown.unread[0].evidence.contains(why));
+        assert!(!unknown.findings()[0].evidence.contains("has no rule"), "{unknown:?}");
+        assert!(unknown.unread[0].severity == Severity::Info && unknown.unread[0].evidence.contains(why));
     }
 }
 
@@ -135,7 +135,7 @@ fn a_name_is_not_unknown_to_a_node_if_getent_fails() {
         let nodes: [Node; 1] = [parse::node("n1", output.as_bytes(), &targets)];
         let report: Report = Network::new(&nodes, &targets).report(&[], &[]);
         assert_eq!(
-            (report.findings.len(), report.unread.len()),
+            (report.findings().len(), report.unread.len()),
             (findings, gaps),
             "{report:?}"
         );

@@ -1,10 +1,10 @@
-//! A node whose one unit runs all parts, as with k3s: which unit that is, and where its settings and its files are.
+//! A node whose one unit runs all components, as with k3s: which unit that is, and where its settings and its files are.
 
 use upkeep::installer::{Bundle, Role};
 
 use super::{
     Reading,
-    parts::{API_SERVER, CONTROLLERS, ETCD, KUBECONFIG, KUBELET, Part},
+    components::{API_SERVER, CONTROLLERS, ETCD, KUBECONFIG, KUBELET, NodeComponent},
     settings::{ITEM, Setting},
     system::Unit,
 };
@@ -19,8 +19,8 @@ pub(super) struct Bundled {
 }
 
 impl Bundled {
-    pub fn unit(self) -> Part {
-        Part::Unit(self.bundle.unit(self.role))
+    pub fn unit(self) -> NodeComponent {
+        NodeComponent::Unit(self.bundle.unit(self.role))
     }
 }
 
@@ -42,22 +42,22 @@ impl Reading {
     }
 
     /// The unit that runs the kubelet.
-    pub(super) fn kubelet(&self) -> Part {
+    pub(super) fn kubelet(&self) -> NodeComponent {
         self.bundled().map_or(KUBELET, Bundled::unit)
     }
 
-    pub(super) fn is_bundle(&self, part: Part) -> bool {
-        Bundle::of_unit(part.name()).is_some() && part == self.kubelet()
+    pub(super) fn is_bundle(&self, component: NodeComponent) -> bool {
+        Bundle::of_unit(component.name()).is_some() && component == self.kubelet()
     }
 
-    /// The unit whose process contains a part, else that part.
-    pub(super) fn holder(&self, part: Part) -> Part {
-        let is_inside = |_: &Bundled| match part {
+    /// The unit whose process contains a component, else that component.
+    pub(super) fn holder(&self, component: NodeComponent) -> NodeComponent {
+        let is_inside = |_: &Bundled| match component {
             KUBELET => true,
             ETCD => self.has_embedded_etcd(),
-            _ => (part == API_SERVER || CONTROLLERS.contains(&part)) && self.has_embedded_api_server(),
+            _ => (component == API_SERVER || CONTROLLERS.contains(&component)) && self.has_embedded_api_server(),
         };
-        self.bundled().filter(is_inside).map_or(part, Bundled::unit)
+        self.bundled().filter(is_inside).map_or(component, Bundled::unit)
     }
 
     pub(super) fn is_bundled_server(&self) -> bool {
@@ -94,15 +94,15 @@ impl Reading {
         [vec![first], later].concat()
     }
 
-    /// The documents that an operator writes for it: also those of its registries, and of the parts inside.
+    /// The documents that an operator writes for it: also those of its registries, and of the components inside.
     pub(super) fn bundle_documents(&self) -> Vec<String> {
         let Some(own) = self.bundled() else { return Vec::new() };
         let mut files: Vec<String> = self.option_files(own);
-        let of_parts = self
+        let of_components = self
             .settings_in(&files)
             .into_iter()
             .filter(|setting| setting.key == "config");
-        files.extend(of_parts.filter_map(|setting| setting.path().map(str::to_owned)));
+        files.extend(of_components.filter_map(|setting| setting.path().map(str::to_owned)));
         files.push(own.bundle.settings.replace("config.yaml", "registries.yaml"));
         files
     }

@@ -5,9 +5,9 @@ use std::cell::OnceCell;
 use super::{
     Link, Reading,
     chain::{State, Symptom},
+    components::NodeComponent,
     leads::{self, Difference},
     logs,
-    parts::Part,
     settings::Setting,
 };
 use crate::images::Pruning;
@@ -20,7 +20,7 @@ pub(super) struct Case<'a> {
     pub others: &'a [Reading],
     pub symptom: &'a Symptom,
     /// Whose settings are examined. At first, that of the symptom.
-    pub part: Part,
+    pub component: NodeComponent,
     pub settings: Vec<Setting>,
     /// `None`: no repair removes images.
     pub pruning: Option<&'a Pruning>,
@@ -34,8 +34,8 @@ impl<'a> Case<'a> {
             node,
             others,
             symptom,
-            part: symptom.part,
-            settings: node.settings(symptom.part),
+            component: symptom.component,
+            settings: node.settings(symptom.component),
             pruning: None,
             errors: OnceCell::new(),
             differences: OnceCell::new(),
@@ -49,11 +49,11 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// The same symptom, with the settings of another part.
-    pub fn about(&self, part: Part) -> Self {
+    /// The same symptom, with the settings of another component.
+    pub fn about(&self, component: NodeComponent) -> Self {
         Self {
-            part,
-            settings: self.node.settings(part),
+            component,
+            settings: self.node.settings(component),
             errors: OnceCell::new(),
             differences: OnceCell::new(),
             ..*self
@@ -66,8 +66,8 @@ impl<'a> Case<'a> {
             let logged: Vec<String> = match self.symptom.state {
                 State::Stopped | State::CutOff | State::Rejected => Vec::new(),
                 // Without a CNI, the kubelet logs only what follows from that.
-                _ if self.symptom.link == Link::PodNetwork && self.part == self.node.kubelet() => Vec::new(),
-                _ => logs::errors(self.node, self.part),
+                _ if self.symptom.link == Link::PodNetwork && self.component == self.node.kubelet() => Vec::new(),
+                _ => logs::errors(self.node, self.component),
             };
             self.symptom
                 .said
@@ -82,7 +82,7 @@ impl<'a> Case<'a> {
     /// survived its earlier errors.
     pub fn last_errors(&self) -> &[String] {
         // A bundle that waits has started no kubelet yet.
-        let waits: bool = self.symptom.state == State::Starting && self.node.is_bundle(self.part);
+        let waits: bool = self.symptom.state == State::Starting && self.node.is_bundle(self.component);
         match waits || self.symptom.state == State::Down || self.symptom.link == Link::PodNetwork {
             true => self.errors().get(..3).unwrap_or(self.errors()),
             false => self.symptom.said.as_slice(),
@@ -94,9 +94,9 @@ impl<'a> Case<'a> {
         self.differences.get_or_init(|| leads::differences(self))
     }
 
-    /// The first other node on which this part runs.
+    /// The first other node on which this component runs.
     pub fn peer(&self) -> Option<&'a Reading> {
-        self.others.iter().find(|other| other.process(self.part).is_some())
+        self.others.iter().find(|other| other.process(self.component).is_some())
     }
 
     pub(crate) fn with_value(&self, key: &str, value: &str) -> Option<&Setting> {

@@ -5,15 +5,15 @@ use serde_json::Value;
 use super::{
     Depth, Link, Reading, View,
     causes::{cgroups, disk::failed_disk, kernel::full_conntrack, resolver::lost_resolver},
+    components::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, NodeComponent},
     logs,
     objects::{condition, has_stale_lease, lease_path, node_object, pending_since},
-    parts::{API_SERVER, CONTROLLERS, ETCD, ETCD_UNIT, KUBELET, Part},
     system::Failure,
 };
 
 /// In seconds. A unit that exits at once is active for a moment at each try.
 pub(super) const BRIEFLY: i64 = 4;
-/// In seconds: a bundle that has run for longer has started all its parts.
+/// In seconds: a bundle that has run for longer has started all its components.
 pub(super) const LONGEST_TRY: i64 = 60;
 /// In the order of their examination. A defect of the host mostly shows in a program, whose cause then names it.
 pub(super) const LINKS: [Link; 9] = [
@@ -58,7 +58,7 @@ pub(super) enum State {
 #[derive(Debug, Clone)]
 pub(super) struct Symptom {
     pub link: Link,
-    pub part: Part,
+    pub component: NodeComponent,
     pub state: State,
     /// `the kubelet does not start`.
     pub text: String,
@@ -69,13 +69,13 @@ pub(super) struct Symptom {
 }
 
 impl Symptom {
-    /// `predicate` follows the name of the part.
-    pub fn new(link: Link, part: Part, state: State, predicate: &str) -> Self {
+    /// `predicate` follows the name of the component.
+    pub fn new(link: Link, component: NodeComponent, state: State, predicate: &str) -> Self {
         Self {
             link,
-            part,
+            component,
             state,
-            text: format!("{part} {predicate}"),
+            text: format!("{component} {predicate}"),
             said: None,
             unreached: None,
         }
@@ -99,10 +99,10 @@ impl Symptom {
 pub(super) fn first(node: &Reading, view: &View) -> Option<Symptom> {
     if view.depth == Depth::Units {
         let mut units = node.runtimes().into_iter().chain([node.kubelet()]);
-        return units.find_map(|part| unit(node, part));
+        return units.find_map(|component| unit(node, component));
     }
     let symptom: Symptom = LINKS.into_iter().find_map(|link| of_link(node, view, link))?;
-    // The part that ends a bundle can start after its kubelet.
+    // The component that ends a bundle can start after its kubelet.
     let is_late_exit: bool = (Link::ApiServer..=Link::Controllers).contains(&symptom.link)
         && node.is_bundled_server()
         && is_in_loop(node, node.kubelet());
@@ -113,43 +113,46 @@ pub(super) fn first(node: &Reading, view: &View) -> Option<Symptom> {
 }
 
 /// It assumes that the earlier links work. A condition of the Node can show that another link is broken.
-pub(super) fn of_link(own: &Reading, view: &View, link: Link) -> Option<Symptom> {
-    let pod = |part: Part| match own.holder(part) == part {
-        true => own.static_pods().contains(&part).then(|| static_pod(own, link, part))?,
-        false => inner(own, link, part),
+pub(super) fn of_link(node: &Reading, view: &View, link: Link) -> Option<Symptom> {
+    let pod = |component: NodeComponent| match node.holder(component) == component {
+        true => node
+            .static_pods()
+            .contains(&component)
+            .then(|| static_pod(node, link, component))?,
+        false => inner(node, link, component),
     };
     match link {
         Link::Runtime => {
-            let runtimes: Vec<Part> = own.runtimes();
-            let of_unit: Option<Symptom> = runtimes.iter().find_map(|part| unit(own, *part));
-            of_unit.or_else(|| runtime(own, &runtimes))
+            let runtimes: Vec<NodeComponent> = node.runtimes();
+            let of_unit: Option<Symptom> = runtimes.iter().find_map(|component| unit(node, *component));
+            of_unit.or_else(|| runtime(node, &runtimes))
         }
-        Link::Kubelet => kubelet(own),
-        Link::Etcd => pod(ETCD).or_else(|| unit(own, own.etcd_unit()?)),
+        Link::Kubelet => kubelet(node),
+        Link::Etcd => pod(ETCD).or_else(|| unit(node, node.etcd_unit()?)),
         Link::ApiServer => pod(API_SERVER),
-        Link::Access => access(own, view, link, own.kubelet()),
+        Link::Access => access(node, view, link, node.kubelet()),
         Link::Controllers => CONTROLLERS
             .into_iter()
-            .filter(|part| own.static_pods().contains(part))
-            .find_map(|part| pod(part).or_else(|| access(own, view, link, part))),
-        Link::Node => node(own, view),
+            .filter(|component| node.static_pods().contains(component))
+            .find_map(|component| pod(component).or_else(|| access(node, view, link, component))),
+        Link::Node => node_status(node, view),
         Link::Host => {
-            let is_unfit: bool = failed_disk(own).is_some() || lost_resolver(own).is_some();
-            let unfit = |predicate: &str| Symptom::new(link, own.kubelet(), State::Unfit, predicate);
-            let drops = || full_conntrack(own).map(|_| unfit("and its pods lose new connections"));
+            let is_unfit: bool = failed_disk(node).is_some() || lost_resolver(node).is_some();
+            let unfit = |predicate: &str| Symptom::new(link, node.kubelet(), State::Unfit, predicate);
+            let drops = || full_conntrack(node).map(|_| unfit("and its pods lose new connections"));
             is_unfit.then(|| unfit("cannot start pods")).or_else(drops)
         }
-        Link::PodNetwork => ignored_cni(own)
-            .or_else(|| other_cgroups(own))
-            .or_else(|| new_pod(own.runtime()?, &pod_failure(own, view)?))
-            .or_else(|| from_outside(own, view.unreached.as_ref()?)),
+        Link::PodNetwork => ignored_cni(node)
+            .or_else(|| other_cgroups(node))
+            .or_else(|| new_pod(node.runtime()?, &pod_failure(node, view)?))
+            .or_else(|| from_outside(node, view.unreached.as_ref()?)),
     }
 }
 
-pub(super) fn unit(node: &Reading, part: Part) -> Option<Symptom> {
-    let unit = node.unit(part.name())?;
-    let link: Link = match part {
-        _ if part == node.kubelet() => Link::Kubelet,
+pub(super) fn unit(node: &Reading, component: NodeComponent) -> Option<Symptom> {
+    let unit = node.unit(component.name())?;
+    let link: Link = match component {
+        _ if component == node.kubelet() => Link::Kubelet,
         ETCD_UNIT => Link::Etcd,
         _ => Link::Runtime,
     };
@@ -157,122 +160,130 @@ pub(super) fn unit(node: &Reading, part: Part) -> Option<Symptom> {
     let (state, predicate) = match (unit.get("ActiveState"), unit.get("SubState")) {
         ("inactive", _) => (State::Stopped, "is stopped"),
         // etcd waits for the watches of its clients at a stop, until systemd kills it.
-        ("failed", _) if part == ETCD_UNIT && unit.get("Result") == "timeout" => (State::Stopped, "is stopped"),
+        ("failed", _) if component == ETCD_UNIT && unit.get("Result") == "timeout" => (State::Stopped, "is stopped"),
         ("failed", _) | (_, "auto-restart") => (State::Down, "does not start"),
-        ("active" | "reloading", _) if !is_new_try => return frozen(node, link, part),
+        ("active" | "reloading", _) if !is_new_try => return frozen(node, link, component),
         _ => (State::Starting, "has not finished its start"),
     };
-    Some(Symptom::new(link, part, state, predicate))
+    Some(Symptom::new(link, component, state, predicate))
 }
 
 fn kubelet(node: &Reading) -> Option<Symptom> {
-    let part: Part = node.kubelet();
-    let found: Option<Symptom> = unit(node, part).or_else(|| health(node, Link::Kubelet, part));
-    if !node.is_bundle(part) {
+    let component: NodeComponent = node.kubelet();
+    let found: Option<Symptom> = unit(node, component).or_else(|| health(node, Link::Kubelet, component));
+    if !node.is_bundle(component) {
         return found;
     }
     let Some(symptom) = found else {
-        return runtime(node, &[part]);
+        return runtime(node, &[component]);
     };
-    let awaited = || (symptom.state == State::Starting).then(|| awaited(node, part))?;
+    let awaited = || (symptom.state == State::Starting).then(|| awaited(node, component))?;
     let exits = || {
-        let is_between_exits: bool = matches!(symptom.state, State::Starting | State::Silent) && is_in_loop(node, part);
-        is_between_exits.then(|| Symptom::new(Link::Kubelet, part, State::Down, "does not start"))
+        let is_between_exits: bool =
+            matches!(symptom.state, State::Starting | State::Silent) && is_in_loop(node, component);
+        is_between_exits.then(|| Symptom::new(Link::Kubelet, component, State::Down, "does not start"))
     };
     Some(exits().or_else(awaited).unwrap_or(symptom))
 }
 
-/// A bundle starts one part after another, so it can run for many seconds before a wrong setting ends it.
-pub(super) fn is_in_loop(node: &Reading, part: Part) -> bool {
+/// A bundle starts one component after another, so it can run for many seconds before a wrong setting ends it.
+pub(super) fn is_in_loop(node: &Reading, component: NodeComponent) -> bool {
     let restarts: Option<u32> = node
-        .unit(part.name())
+        .unit(component.name())
         .and_then(|unit| unit.get("NRestarts").parse().ok());
-    restarts >= Some(2) && node.process(part).is_none_or(|process| process.age < LONGEST_TRY)
+    restarts >= Some(2) && node.process(component).is_none_or(|process| process.age < LONGEST_TRY)
 }
 
 /// A bundle waits without a limit for the quorum of its etcd, or for the server that it joins.
-fn awaited(node: &Reading, part: Part) -> Option<Symptom> {
+fn awaited(node: &Reading, component: NodeComponent) -> Option<Symptom> {
     match node.has_embedded_etcd() {
         true => inner(node, Link::Etcd, ETCD),
-        false => unreached_upstream(node, part),
+        false => unreached_upstream(node, component),
     }
 }
 
-/// A part inside of the process of a bundle.
-fn inner(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    let symptom: Symptom = health(node, link, part)?;
-    let holder: Part = node.holder(part);
+/// A component inside of the process of a bundle.
+fn inner(node: &Reading, link: Link, component: NodeComponent) -> Option<Symptom> {
+    let symptom: Symptom = health(node, link, component)?;
+    let holder: NodeComponent = node.holder(component);
     Some(Symptom {
-        part: holder,
-        text: format!("{holder} runs, but its {part} is not healthy"),
+        component: holder,
+        text: format!("{holder} runs, but its {component} is not healthy"),
         ..symptom
     })
 }
 
-fn unreached_upstream(node: &Reading, part: Part) -> Option<Symptom> {
+fn unreached_upstream(node: &Reading, component: NodeComponent) -> Option<Symptom> {
     let server = node
-        .upstream(part)
-        .filter(|server| Some(server) != node.server(part).as_ref())?;
+        .upstream(component)
+        .filter(|server| Some(server) != node.server(component).as_ref())?;
     let url: String = format!("{}/livez", server.value.trim_end_matches('/'));
     let failure: Failure = node
         .request(&url)?
         .err()
         .filter(|failure| matches!(failure, Failure::NoAnswer(_)))?;
-    Some(Symptom::new(Link::Access, part, State::CutOff, "does not reach its server").at(&url, &failure))
+    Some(Symptom::new(Link::Access, component, State::CutOff, "does not reach its server").at(&url, &failure))
 }
 
-fn frozen(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    let process = node.process(part).filter(|process| process.is_frozen)?;
-    Some(Symptom::new(link, part, State::Frozen(process.id), "does not answer"))
+fn frozen(node: &Reading, link: Link, component: NodeComponent) -> Option<Symptom> {
+    let process = node.process(component).filter(|process| process.is_frozen)?;
+    Some(Symptom::new(
+        link,
+        component,
+        State::Frozen(process.id),
+        "does not answer",
+    ))
 }
 
 /// A request would start a stopped Docker, so all units have to run.
-fn runtime(node: &Reading, units: &[Part]) -> Option<Symptom> {
-    units.iter().try_for_each(|part| node.process(*part).map(drop))?;
-    let part: Part = *units.last()?;
-    let answer = match part.name() {
+fn runtime(node: &Reading, units: &[NodeComponent]) -> Option<Symptom> {
+    units
+        .iter()
+        .try_for_each(|component| node.process(*component).map(drop))?;
+    let component: NodeComponent = *units.last()?;
+    let answer = match component.name() {
         "docker" => node.outcome("docker", "")?,
         _ => node.outcome("runtime", node.socket().filter(|socket| !socket.is_empty())?)?,
     };
     let said: &str = answer.text.lines().next().unwrap_or_default();
-    let predicate: &str = match node.is_bundle(part) {
+    let predicate: &str = match node.is_bundle(component) {
         true => "runs, but its containerd does not answer",
         false => "does not answer the kubelet",
     };
-    (answer.code != 0).then(|| Symptom::new(Link::Runtime, part, State::Silent, predicate).saying(said))
+    (answer.code != 0).then(|| Symptom::new(Link::Runtime, component, State::Silent, predicate).saying(said))
 }
 
-fn health(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
-    node.process(part)?;
-    node.probes(part).iter().find_map(|url| {
+fn health(node: &Reading, link: Link, component: NodeComponent) -> Option<Symptom> {
+    node.process(component)?;
+    node.probes(component).iter().find_map(|url| {
         let failure: Failure = node.request(url)?.err()?;
-        Some(Symptom::new(link, part, State::Silent, "runs, but is not healthy").at(url, &failure))
+        Some(Symptom::new(link, component, State::Silent, "runs, but is not healthy").at(url, &failure))
     })
 }
 
-fn static_pod(node: &Reading, link: Link, part: Part) -> Option<Symptom> {
+fn static_pod(node: &Reading, link: Link, component: NodeComponent) -> Option<Symptom> {
     node.ask("processes", "")?;
-    match node.process(part) {
-        None => Some(Symptom::new(link, part, State::Down, "does not run")),
-        Some(_) => frozen(node, link, part).or_else(|| health(node, link, part)),
+    match node.process(component) {
+        None => Some(Symptom::new(link, component, State::Down, "does not run")),
+        Some(_) => frozen(node, link, component).or_else(|| health(node, link, component)),
     }
 }
 
-fn access(node: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom> {
-    let symptom = |state: State, predicate: &str| Symptom::new(link, part, state, predicate);
-    let kubeconfig: String = node.kubeconfig(part)?;
+fn access(node: &Reading, view: &View, link: Link, component: NodeComponent) -> Option<Symptom> {
+    let symptom = |state: State, predicate: &str| Symptom::new(link, component, state, predicate);
+    let kubeconfig: String = node.kubeconfig(component)?;
     if node.file(&kubeconfig)?.is_empty() {
         return Some(symptom(State::Rejected, "cannot log in to the API server"));
     }
     // The requests of this diagnosis use no proxy, so they say nothing about one.
-    if super::causes::network::proxy_of(node, part).is_some() {
+    if super::causes::network::proxy_of(node, component).is_some() {
         return None;
     }
-    if let Some(url) = node.server(part).map(|server| format!("{}/livez", server.value)) {
+    if let Some(url) = node.server(component).map(|server| format!("{}/livez", server.value)) {
         node.ask("url", &url)?;
         // A relay also knows the other servers, so the chosen one matters only if the relay fails.
         if let Some(Err(_)) = node.request(&url)
-            && let Some(symptom) = unreached_upstream(node, part)
+            && let Some(symptom) = unreached_upstream(node, component)
         {
             return Some(symptom);
         }
@@ -281,10 +292,10 @@ fn access(node: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom
         }
     }
     // Each start of kubectl is expensive, and a Lease that is read anyway also shows the login.
-    let needs_lease: bool = part == node.kubelet() || view.depth == Depth::Proofs;
+    let needs_lease: bool = component == node.kubelet() || view.depth == Depth::Proofs;
     if needs_lease
         && node
-            .outcome("api", &format!("{} {kubeconfig}", lease_path(node, part)?))?
+            .outcome("api", &format!("{} {kubeconfig}", lease_path(node, component)?))?
             .code
             == 0
     {
@@ -300,25 +311,25 @@ fn access(node: &Reading, view: &View, link: Link, part: Part) -> Option<Symptom
     Some(failed.saying(&login.text.replace('\n', " ")))
 }
 
-fn node(own: &Reading, view: &View) -> Option<Symptom> {
+fn node_status(node: &Reading, view: &View) -> Option<Symptom> {
     let silent = || {
         Symptom::new(
             Link::Node,
-            own.kubelet(),
+            node.kubelet(),
             State::NotReporting,
             "runs, but does not report",
         )
     };
-    if has_stale_lease(own) == Some(true) {
+    if has_stale_lease(node) == Some(true) {
         return Some(silent());
     }
-    let node: Value = node_object(own, view)?;
-    let Some(ready) = condition(&node, "Ready").filter(|ready| ready["status"] != "Unknown") else {
+    let object: Value = node_object(node, view)?;
+    let Some(ready) = condition(&object, "Ready").filter(|ready| ready["status"] != "Unknown") else {
         return Some(silent());
     };
     let message: &str = ready["message"].as_str().unwrap_or_default();
-    let unfit = |link: Link, what: &str| Symptom::new(link, own.kubelet(), State::Unfit, &format!("reports {what}"));
-    let is_true = |kind: &&str| condition(&node, kind).is_some_and(|condition| condition["status"] == "True");
+    let unfit = |link: Link, what: &str| Symptom::new(link, node.kubelet(), State::Unfit, &format!("reports {what}"));
+    let is_true = |kind: &&str| condition(&object, kind).is_some_and(|condition| condition["status"] == "True");
     match ["DiskPressure", "MemoryPressure", "PIDPressure"]
         .into_iter()
         .find(is_true)
@@ -365,7 +376,7 @@ fn pod_failure(node: &Reading, view: &View) -> Option<String> {
     }
 }
 
-fn new_pod(runtime: Part, failure: &str) -> Option<Symptom> {
+fn new_pod(runtime: NodeComponent, failure: &str) -> Option<Symptom> {
     Some(Symptom::new(Link::PodNetwork, runtime, State::Unfit, "starts no new pod").saying(failure))
 }
 

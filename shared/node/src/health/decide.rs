@@ -1,17 +1,21 @@
 //! From readings to a diagnosis. Pure.
 
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use upkeep::installer::KUBEADM;
+use upkeep::{
+    hint::{Hints, run},
+    installer::KUBEADM,
+};
 
 use super::{
     Fault, Link, Outlook, Reading, Repair, Swap,
     case::Case,
     causes::{self, Cause},
     chain::{self, State, Symptom},
+    components::{API_SERVER, ETCD, KUBELET, NodeComponent},
     leads::{self, Difference},
     logs, notes,
     objects::{condition, node_object},
-    parts::{API_SERVER, ETCD, KUBELET, Part},
     proofs::{self, Serving},
     steps::{align, log_hint, plugin},
 };
@@ -22,7 +26,7 @@ const SETTLING: i64 = 45;
 const NEXT_TRY: i64 = 15;
 
 /// How much of the chain is examined.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Depth {
     /// Whether the runtime and the kubelet run. It is much quicker.
     Units,
@@ -34,7 +38,7 @@ pub enum Depth {
 }
 
 /// What the caller knows about a node.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct View {
     /// How much is examined.
     pub depth: Depth,
@@ -58,7 +62,7 @@ pub struct View {
 
 /// The state of a node.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Diagnosis {
+pub struct NodeDiagnosis {
     /// Its first broken link.
     pub fault: Option<Fault>,
     /// The units of the runtime and the kubelet that do not run, in the order of their start.
@@ -73,7 +77,7 @@ pub struct Diagnosis {
     pub runs_etcd: bool,
     /// Why the absence of a fault proves nothing.
     pub unread: Option<&'static str>,
-    /// What is no fault: parts that are unread, and a kubelet without its serving certificate. They are not escaped.
+    /// What is no fault: components that are unread, and a kubelet without its serving certificate. They are not escaped.
     pub notes: Vec<String>,
     /// By how much time limits have to grow for this node, because it answers slowly. At most 1 for an idle one.
     pub pace: u32,
@@ -81,7 +85,7 @@ pub struct Diagnosis {
     pub serving: Serving,
 }
 
-impl Diagnosis {
+impl NodeDiagnosis {
     /// `others` are for comparisons.
     pub fn of(node: &Reading, others: &[Reading], view: &View) -> Self {
         let is_kubeadm: bool = node.has(KUBEADM.certificates);
@@ -104,12 +108,12 @@ impl Diagnosis {
                 ..Self::default()
             };
         }
-        let units: Vec<Part> = [node.runtimes(), vec![node.kubelet()]].concat();
-        let names = |applies: &dyn Fn(Part) -> bool| -> Vec<String> {
+        let units: Vec<NodeComponent> = [node.runtimes(), vec![node.kubelet()]].concat();
+        let names = |applies: &dyn Fn(NodeComponent) -> bool| -> Vec<String> {
             units
                 .iter()
-                .filter(|part| applies(**part))
-                .map(|part| part.name().to_owned())
+                .filter(|component| applies(**component))
+                .map(|component| component.name().to_owned())
                 .collect()
         };
         let fault: Option<Fault> = chain::first(node, view)
@@ -121,10 +125,10 @@ impl Diagnosis {
         };
         let is_whole: bool = view.depth != Depth::Units;
         let fault: Option<Fault> = fault.or_else(|| is_whole.then(|| super::relapse::unproven(node))?);
-        let etcd: Option<Part> = node.etcd_unit();
+        let etcd: Option<NodeComponent> = node.etcd_unit();
         let disabled_etcd = etcd
-            .filter(|part| is_disabled(node, *part))
-            .map(|part| part.name().to_owned());
+            .filter(|component| is_disabled(node, *component))
+            .map(|component| component.name().to_owned());
         let mut remarks: Vec<String> = Vec::new();
         if is_whole {
             remarks.extend(notes::serving_certificate(node));
@@ -138,10 +142,10 @@ impl Diagnosis {
                 None
             },
             fault,
-            stopped: names(&|part| {
-                chain::unit(node, part).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
+            stopped: names(&|component| {
+                chain::unit(node, component).is_some_and(|symptom| !matches!(symptom.state, State::Frozen(_)))
             }),
-            disabled: names(&|part| is_disabled(node, part))
+            disabled: names(&|component| is_disabled(node, component))
                 .into_iter()
                 .chain(disabled_etcd)
                 .collect(),
@@ -176,19 +180,17 @@ fn unread(node: &Reading, view: &View) -> Option<&'static str> {
 }
 
 /// A socket or another service can start a runtime.
-fn is_disabled(node: &Reading, part: Part) -> bool {
-    let Some(unit) = node.unit(part.name()) else {
+fn is_disabled(node: &Reading, component: NodeComponent) -> bool {
+    let Some(unit) = node.unit(component.name()) else {
         return false;
     };
     let starts_otherwise = || {
-        ["WantedBy", "RequiredBy", "BoundBy"]
-            .iter()
-            .any(|key| unit.get(key).contains(".service"))
+        unit.is_wanted_by_service()
             || node
-                .unit(&format!("{}.socket", part.name()))
-                .is_some_and(|socket| socket.get("UnitFileState") == "enabled")
+                .unit(&format!("{}.socket", component.name()))
+                .is_some_and(|socket| socket.is_enabled())
     };
-    unit.get("UnitFileState") == "disabled" && (part == node.kubelet() || !starts_otherwise())
+    unit.get("UnitFileState") == "disabled" && (component == node.kubelet() || !starts_otherwise())
 }
 
 fn explain(case: &Case<'_>, view: &View) -> Fault {
@@ -212,7 +214,7 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         id,
         summary: match (&case.symptom.state, cause.text.as_str()) {
             (_, "") => text.clone(),
-            (State::Stopped | State::Starting, why) => format!("{} does not start, because {why}", case.part),
+            (State::Stopped | State::Starting, why) => format!("{} does not start, because {why}", case.component),
             (_, why) => format!("{text}, because {why}"),
         },
         file,
@@ -227,7 +229,7 @@ fn explain(case: &Case<'_>, view: &View) -> Fault {
         outlook: Outlook::Lasts,
         repair,
         ends_with_join,
-        ..Fault::unexplained(case.node, cause.link.unwrap_or(*link), case.part, text)
+        ..Fault::unexplained(case.node, cause.link.unwrap_or(*link), case.component, text)
     }
 }
 
@@ -256,48 +258,46 @@ fn unexplained(case: &Case<'_>, view: &View) -> Fault {
         outlook,
         repair: restart(case, view, outlook),
         ends_with_join: *link > Link::Kubelet,
-        ..Fault::unexplained(case.node, *link, case.part, text)
+        ..Fault::unexplained(case.node, *link, case.component, text)
     }
 }
 
-fn next_step(case: &Case<'_>) -> String {
+fn next_step(case: &Case<'_>) -> Hints {
     let guess = case.differences().first();
     match (case.symptom.link, guess) {
         (_, Some(guess)) if guess.is_typo() || case.symptom.state == State::IgnoresCni => {
-            format!("if the first guess is right, {}", align(case, guess))
+            align(case, guess).prefixed("if the first guess is right")
         }
-        (Link::PodNetwork, _) => format!("for the pod network: {}", plugin("kubectl cni-purge doctor", &[])),
-        (Link::Etcd, _) => format!("for etcd: {}", plugin("kubectl etcd-status", &[])),
-        (_, Some(guess)) => format!("if the first guess is right, {}", align(case, guess)),
-        _ if case.symptom.state == State::CutOff => {
-            format!(
-                "check what serves that address, and firewalls on the way; for the control plane: {}",
-                plugin("kubectl etcd-status", &[])
-            )
-        }
-        _ => log_hint(case.node, case.part),
+        (Link::PodNetwork, _) => run("for the pod network", plugin("kubectl cni-purge doctor", &[])),
+        (Link::Etcd, _) => run("for etcd", plugin("kubectl etcd-status", &[])),
+        (_, Some(guess)) => align(case, guess).prefixed("if the first guess is right"),
+        _ if case.symptom.state == State::CutOff => run(
+            "check what serves that address, and firewalls on the way; for the control plane",
+            plugin("kubectl etcd-status", &[]),
+        ),
+        _ => log_hint(case.node, case.component),
     }
 }
 
 pub(super) fn has_new_process(node: &Reading) -> bool {
-    let mut parts = node
+    let mut components = node
         .runtimes()
         .into_iter()
         .chain([node.kubelet()])
         .chain(node.static_pods());
-    parts.any(|part| is_new_process(node, part))
+    components.any(|component| is_new_process(node, component))
 }
 
-fn is_new_process(node: &Reading, part: Part) -> bool {
-    node.process(part).is_some_and(|process| process.age < SETTLING)
+fn is_new_process(node: &Reading, component: NodeComponent) -> bool {
+    node.process(component).is_some_and(|process| process.age < SETTLING)
 }
 
-/// A part exits while one that it needs is still starting, as the kubelet does at a boot.
-fn can_have_started_too_early(node: &Reading, part: Part) -> bool {
-    if part.is_pod() {
+/// A component exits while one that it needs is still starting, as the kubelet does at a boot.
+fn can_have_started_too_early(node: &Reading, component: NodeComponent) -> bool {
+    if component.is_pod() {
         return has_new_process(node);
     }
-    let mut earlier = node.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    let mut earlier = node.runtimes().into_iter().take_while(|runtime| *runtime != component);
     earlier.any(|runtime| is_new_process(node, runtime))
 }
 
@@ -305,9 +305,9 @@ fn outlook(case: &Case<'_>) -> Outlook {
     let node: &Reading = case.node;
     let is_new = |time: i64| node.is_recent(time, SETTLING);
     let has_exited: bool = case.symptom.state == State::Down && !case.errors().is_empty();
-    if has_exited && !can_have_started_too_early(node, case.part) {
+    if has_exited && !can_have_started_too_early(node, case.component) {
         Outlook::Crashes
-    } else if has_new_process(node) || is_new(logs::last_change(node, case.part)) {
+    } else if has_new_process(node) || is_new(logs::last_change(node, case.component)) {
         Outlook::Settles
     } else {
         Outlook::Open
@@ -316,31 +316,31 @@ fn outlook(case: &Case<'_>) -> Outlook {
 
 /// A restart helps against a pause before the next try, and against a program that hangs. No log decides it.
 fn restart(case: &Case<'_>, view: &View, outlook: Outlook) -> Option<Repair> {
-    let own: &Reading = case.node;
+    let node: &Reading = case.node;
     let is_ready = || {
-        node_object(own, view)
-            .is_some_and(|node| condition(&node, "Ready").is_some_and(|ready| ready["status"] == "True"))
+        node_object(node, view)
+            .is_some_and(|object| condition(&object, "Ready").is_some_and(|ready| ready["status"] == "True"))
     };
-    let unit: Part = match (case.part, &case.symptom.state) {
-        (Part::Unit(name), State::Down) => {
-            return (own.unit(name)?.get("ActiveState") == "failed").then(|| Repair::Start(name.to_owned()));
+    let unit: NodeComponent = match (case.component, &case.symptom.state) {
+        (NodeComponent::Unit(name), State::Down) => {
+            return (node.unit(name)?.get("ActiveState") == "failed").then(|| Repair::Start(name.to_owned()));
         }
         _ if outlook == Outlook::Settles => return None,
-        (Part::Pod(_), State::Down)
-            if logs::last_output(own, case.part).is_none_or(|end| own.now() - end > NEXT_TRY) =>
+        (NodeComponent::Pod(_), State::Down)
+            if logs::last_output(node, case.component).is_none_or(|end| node.now() - end > NEXT_TRY) =>
         {
             KUBELET
         }
         // One slow answer is no reason while the kubelet is content.
         // Each member is unhealthy while etcd has no quorum.
-        _ if case.symptom.link == Link::Etcd && own.is_bundle(case.part) => return None,
-        (Part::Unit(_), State::Silent) if !is_ready() => case.part,
-        (Part::Unit(_), State::NotReporting) => own.kubelet(),
+        _ if case.symptom.link == Link::Etcd && node.is_bundle(case.component) => return None,
+        (NodeComponent::Unit(_), State::Silent) if !is_ready() => case.component,
+        (NodeComponent::Unit(_), State::NotReporting) => node.kubelet(),
         _ => return None,
     };
     let stopped = Symptom::new(case.symptom.link, unit, State::Stopped, "");
     let would_start: bool = matches!(
-        causes::first(&Case::new(own, &[], &stopped))?.repair,
+        causes::first(&Case::new(node, &[], &stopped))?.repair,
         Some(Repair::Start(_))
     );
     would_start.then(|| Repair::Restart(unit.name().to_owned()))

@@ -5,13 +5,14 @@ use std::time::Duration;
 use serde::Serialize;
 use upkeep::{
     Error,
-    finding::{Finding, Level},
+    finding::Finding,
+    hint::Hints,
     ui::{Ui, escape},
 };
 
-use super::{Reading, Repair, parts::Part, proofs::ENDPOINT};
+use super::{Reading, Repair, components::NodeComponent, proofs::ENDPOINT};
 
-/// For so long after the last repair, parts that have just started can still come up.
+/// For so long after the last repair, components that have just started can still come up.
 const STARTING: Duration = Duration::from_secs(120);
 /// Clients connect again, and controllers elect their leaders, within this time.
 const ELECTION: Duration = Duration::from_secs(45);
@@ -50,7 +51,7 @@ pub enum Outlook {
     Lasts,
     /// The program has exited since its last change, for no known cause.
     Crashes,
-    /// A part has just started or changed.
+    /// A component has just started or changed.
     Settles,
     /// Nothing shows how it continues.
     Open,
@@ -74,14 +75,14 @@ pub enum Kind {
 }
 
 /// Its texts come from a node, and are not escaped.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fault {
     /// What is broken.
     pub link: Link,
     /// The unit or the static pod.
     pub component: &'static str,
     /// The kind of the cause, such as `swap`; or `unexplained`.
-    pub id: String,
+    pub id: &'static str,
     /// The symptom, and its cause if that is known.
     pub summary: String,
     /// The file that is wrong or missing.
@@ -91,31 +92,28 @@ pub struct Fault {
     /// Guesses, the likeliest first.
     pub leads: Vec<String>,
     /// The step by hand.
-    pub hint: String,
+    pub hint: Hints,
     /// Whether a wait can help.
     pub outlook: Outlook,
     /// What a plugin may do instead of that step.
-    #[serde(skip)]
     pub repair: Option<Repair>,
     /// Whether `kubeadm reset` and a join would end it.
-    #[serde(skip)]
     pub ends_with_join: bool,
-    /// There, each part also waits for those before it, and for other nodes.
-    #[serde(skip)]
+    /// There, each component also waits for those before it, and for other nodes.
     pub(super) is_of_control_plane: bool,
 }
 
 impl Fault {
-    pub(super) fn unexplained(node: &Reading, link: Link, part: Part, summary: &str) -> Self {
+    pub(super) fn unexplained(node: &Reading, link: Link, component: NodeComponent, summary: &str) -> Self {
         Self {
             link,
-            component: part.name(),
-            id: "unexplained".to_owned(),
+            component: component.name(),
+            id: "unexplained",
             summary: summary.to_owned(),
             file: None,
             evidence: Vec::new(),
             leads: Vec::new(),
-            hint: String::new(),
+            hint: Hints::default(),
             outlook: Outlook::Open,
             repair: None,
             ends_with_join: false,
@@ -125,7 +123,7 @@ impl Fault {
 
     /// What programs compare instead of its texts.
     pub fn kind(&self) -> Kind {
-        match self.id.as_str() {
+        match self.id {
             "missing-file" => Kind::MissingFile,
             "missing-manifest" => Kind::MissingManifest,
             "second-manifest" => Kind::SecondManifest,
@@ -186,11 +184,12 @@ impl Fault {
             .hint(&self.hint)
     }
 
-    /// As the finding of a check.
-    pub fn finding(&self, id: &'static str, node: &str) -> Finding {
+    /// As a finding about this node.
+    pub fn finding(&self, node: &str) -> Finding {
+        let finding = Finding::critical(self.id, format!("node {node}: {}", self.summary));
         Finding {
-            nodes: vec![node.to_owned()],
-            ..Finding::new(id, Level::Crit, format!("node {node}: {}", self.text())).hint(&self.hint)
+            details: self.details().collect(),
+            ..finding.about_nodes([node]).hint(&self.hint)
         }
     }
 }

@@ -7,9 +7,13 @@ use std::{
 
 use futures::future::join_all;
 use jiff::Timestamp;
-use upkeep::ssh::{Evidence, Host, HostError, Script};
+use serde_json::{Value, json};
+use upkeep::{
+    record,
+    ssh::{Evidence, Host, HostError, Script},
+};
 
-use super::{Diagnosis, Reading, View, parts::RUNTIMES, reading::Question};
+use super::{NodeDiagnosis, Reading, View, components::RUNTIMES, reading::Question};
 
 pub(super) const READ: Script = Script::on_node(include_str!("read.sh")).reading();
 const LIMIT: Duration = Duration::from_secs(20);
@@ -38,8 +42,22 @@ pub(super) struct Source<'a> {
 ///
 /// # Errors
 /// The node cannot be read.
-pub async fn examine(host: &Host, others: &[Host], view: &View) -> Result<Diagnosis, HostError> {
-    read(host, others, |own, others| Diagnosis::of(own, others, view)).await
+pub async fn examine(host: &Host, others: &[Host], view: &View) -> Result<NodeDiagnosis, HostError> {
+    let decide = |node: &Reading, others: &[Reading]| {
+        let readings: Option<Value> = record::is_on().then(|| json!([node, others, view]));
+        (NodeDiagnosis::of(node, others, view), readings)
+    };
+    let (diagnosis, readings) = read(host, others, decide).await?;
+    if let Some((fault, readings)) = diagnosis.fault.as_ref().zip(readings) {
+        let file: &str = fault
+            .file
+            .iter()
+            .flat_map(|path| path.rsplit('/'))
+            .next()
+            .unwrap_or_default();
+        record::save(&format!("node-{}-{}-{file}", fault.component, fault.id), &readings);
+    }
+    Ok(diagnosis)
 }
 
 /// Whether the kubelet of a node starts while swap is on.
@@ -77,7 +95,7 @@ pub(super) async fn settle<T>(
             .map(Reading::take_open)
             .collect();
         if open.iter().all(BTreeSet::is_empty) {
-            tracing::trace!("readings: {}", serde_json::json!([own.reading, readings]));
+            tracing::trace!("readings: {}", json!([own.reading, readings]));
             return Ok(decision);
         }
         // A quick answer often makes a slow question needless, and the others then wait at the same time.

@@ -9,7 +9,7 @@ use upkeep::{installer::Bundle, ui::human_duration};
 use super::{
     Link, Reading,
     case::Case,
-    parts::{API_SERVER, CA, CONFIG, CONTROLLERS, ETCD, Part},
+    components::{API_SERVER, CA, CONFIG, CONTROLLERS, ETCD, NodeComponent},
     settings::{HIDDEN, Setting, is_typo, parse},
     stored::{Stored, needed_resolver},
     system::authority,
@@ -76,7 +76,7 @@ fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
     if let Some(peer) = case.peer() {
         let translate = |line: &str| {
             // All nodes can use the API server on that one.
-            if line.contains("server: ") && !case.part.is_pod() {
+            if line.contains("server: ") && !case.component.is_pod() {
                 return line.to_owned();
             }
             translated(line, peer, node)
@@ -87,10 +87,10 @@ fn reference(case: &Case<'_>, file: &str) -> Option<(String, String)> {
     if file == CONFIG {
         return Stored::read(node).map(|stored| (format!("the ConfigMap {}", stored.name), stored.on_node()));
     }
-    if file != case.part.manifest() {
+    if file != case.component.manifest() {
         return None;
     }
-    let text: &str = node.ask("default", &format!("{} {}", case.part.name(), node.main_address()))?;
+    let text: &str = node.ask("default", &format!("{} {}", case.component.name(), node.main_address()))?;
     (!text.is_empty()).then(|| (DEFAULTS.to_owned(), text.to_owned()))
 }
 
@@ -114,17 +114,17 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
     words.collect()
 }
 
-/// The differences in all files of the broken part. Those of the file that has changed last come first.
+/// The differences in all files of the broken component. Those of the file that has changed last come first.
 pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
     // Each member is unhealthy while etcd has no quorum.
-    if case.symptom.link == Link::Etcd && case.symptom.part == case.node.holder(ETCD) && !case.is_down() {
+    if case.symptom.link == Link::Etcd && case.symptom.component == case.node.holder(ETCD) && !case.is_down() {
         return Vec::new();
     }
-    let mut files: Vec<String> = case.node.files(case.part);
+    let mut files: Vec<String> = case.node.files(case.component);
     files.extend(
         case.peer()
             .into_iter()
-            .flat_map(|peer| peer.files(case.part))
+            .flat_map(|peer| peer.files(case.component))
             .filter(|file| !case.node.has(file)),
     );
     files.sort();
@@ -155,7 +155,7 @@ pub(super) fn differences(case: &Case<'_>) -> Vec<Difference> {
 
 /// Whether working nodes can have this difference too.
 fn is_harmless(case: &Case<'_>, difference: &Difference) -> bool {
-    if case.node.kubeconfig(case.part).as_ref() == Some(&difference.file) {
+    if case.node.kubeconfig(case.component).as_ref() == Some(&difference.file) {
         return is_harmless_in_kubeconfig(case.node, difference);
     }
     if fits_resolver(case.node, difference) || is_of_first_server(case, difference) {
@@ -241,48 +241,57 @@ fn take_nearest(list: &mut Vec<Setting>, setting: &Setting, fits: fn(&Setting, &
     Some(list.remove(at))
 }
 
-/// When a file or the program of a part has last changed, and which one. What kubeadm has written does not count.
-fn latest_file(node: &Reading, part: Part) -> Option<(i64, String)> {
-    let program: Option<String> = node.setting(part, "ExecStart").map(|start| start.value);
-    let files = node.files(part).into_iter().chain(program);
+/// When a file or the program of a component has last changed, and which one. What kubeadm has written does not count.
+fn latest_file(node: &Reading, component: NodeComponent) -> Option<(i64, String)> {
+    let program: Option<String> = node.setting(component, "ExecStart").map(|start| start.value);
+    let files = node.files(component).into_iter().chain(program);
     let (time, file) = files.filter_map(|file| Some((node.changed(&file)?, file))).max()?;
     let first: &str = node.bundled().map_or(CA, |_| Bundle::NODE_PASSWORD);
     (time > node.changed(first)? + SETUP).then_some((time, file))
 }
 
-/// The part whose files have changed last, among those that can cause this symptom. A wrong setting of the kubelet or the
-/// runtime can first show in another part, and one of the API server in its clients.
-pub(super) fn changed_last(case: &Case<'_>) -> Part {
+/// The component whose files have changed last, among those that can cause this symptom. A wrong setting of the kubelet or the
+/// runtime can first show in another component, and one of the API server in its clients.
+pub(super) fn changed_last(case: &Case<'_>) -> NodeComponent {
     let node: &Reading = case.node;
     // A node that lacks only its pod network has working servers.
     let is_of_client: bool = case.symptom.link > Link::Etcd && case.symptom.link != Link::PodNetwork;
     let servers = node
         .static_pods()
         .into_iter()
-        .filter(|part| !CONTROLLERS.contains(part) && is_of_client);
-    let parts = node
+        .filter(|component| !CONTROLLERS.contains(component) && is_of_client);
+    let components = node
         .runtimes()
         .into_iter()
         .chain([node.kubelet()])
         .chain(servers)
-        .chain([case.part]);
-    parts.max_by_key(|part| latest_file(node, *part)).unwrap_or(case.part)
+        .chain([case.component]);
+    components
+        .max_by_key(|component| latest_file(node, *component))
+        .unwrap_or(case.component)
 }
 
 pub(super) fn latest_change(case: &Case<'_>) -> Option<String> {
-    let (time, file) = latest_file(case.node, case.part)?;
+    let (time, file) = latest_file(case.node, case.component)?;
     let age = Duration::from_secs(case.node.now().abs_diff(time));
     Some(format!("{file} has changed {} ago", human_duration(age)))
 }
 
 pub(super) fn other_version(case: &Case<'_>) -> Option<String> {
-    let Part::Unit(name) = case.part else { return None };
+    let NodeComponent::Unit(name) = case.component else {
+        return None;
+    };
     let peer: &Reading = case.peer()?;
     let program: &str = Bundle::of_unit(name).map_or(name, |bundle| bundle.program);
     // Both are asked for before either is needed, so that one round answers both.
     let (actual, usual) = (version(case.node, program), version(peer, program));
     let (actual, usual) = (actual?, usual?);
-    (actual != usual).then(|| format!("{} has version {actual}; node {} has {usual}", case.part, peer.name))
+    (actual != usual).then(|| {
+        format!(
+            "{} has version {actual}; node {} has {usual}",
+            case.component, peer.name
+        )
+    })
 }
 
 fn version<'a>(node: &'a Reading, program: &str) -> Option<&'a str> {

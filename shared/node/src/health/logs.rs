@@ -8,7 +8,7 @@ use super::{
     Reading,
     causes::names::inputs,
     chain::is_in_loop,
-    parts::{KUBELET, Part},
+    components::{KUBELET, NodeComponent},
     reading::seconds,
     system::Unit,
 };
@@ -40,15 +40,15 @@ const ENDINGS: [&str; 3] = ["level=fatal", "Shutdown request received", "panic: 
 /// Parts of its lines about pods, about answers to clients, and about modules that its unit only tries to load.
 const BESIDE_THE_POINT: [&str; 3] = [" pod=", "Sending HTTP/", "modprobe: "];
 
-/// When a file of a part has last changed, or a unit before it has started.
-pub(super) fn last_change(node: &Reading, part: Part) -> i64 {
-    let named = inputs(node, part).into_iter().map(|input| input.path);
+/// When a file of a component has last changed, or a unit before it has started.
+pub(super) fn last_change(node: &Reading, component: NodeComponent) -> i64 {
+    let named = inputs(node, component).into_iter().map(|input| input.path);
     let files = node
-        .files(part)
+        .files(component)
         .into_iter()
         .chain(named)
         .filter_map(|file| node.changed(&file));
-    let earlier = node.runtimes().into_iter().take_while(|runtime| *runtime != part);
+    let earlier = node.runtimes().into_iter().take_while(|runtime| *runtime != component);
     let starts = earlier.filter_map(|runtime| node.unit(runtime.name())?.started());
     files
         .chain(starts)
@@ -57,11 +57,11 @@ pub(super) fn last_change(node: &Reading, part: Part) -> i64 {
         .unwrap_or_default()
 }
 
-pub(super) fn last_start(node: &Reading, part: Part) -> Option<i64> {
-    match part {
-        Part::Unit(name) if is_at_start_limit(node, name) => node.unit(name)?.executed(),
-        Part::Unit(name) => node.unit(name)?.started(),
-        Part::Pod(name) => Some(
+pub(super) fn last_start(node: &Reading, component: NodeComponent) -> Option<i64> {
+    match component {
+        NodeComponent::Unit(name) if is_at_start_limit(node, name) => node.unit(name)?.executed(),
+        NodeComponent::Unit(name) => node.unit(name)?.started(),
+        NodeComponent::Pod(name) => Some(
             entry(node.ask("log", name)?.lines().nth(1)?)
                 .0
                 .parse::<Timestamp>()
@@ -80,18 +80,18 @@ fn is_at_start_limit(node: &Reading, name: &str) -> bool {
 }
 
 /// When the log of a static pod has ended.
-pub(super) fn last_output(node: &Reading, part: Part) -> Option<i64> {
-    seconds(node.ask("log", part.name())?.lines().next()?)
+pub(super) fn last_output(node: &Reading, component: NodeComponent) -> Option<i64> {
+    seconds(node.ask("log", component.name())?.lines().next()?)
 }
 
 /// The oldest first.
-pub(super) fn errors(node: &Reading, part: Part) -> Vec<String> {
-    let changed: i64 = last_change(node, part);
-    if node.is_bundle(part) {
-        return of_bundle(node, part, changed);
+pub(super) fn errors(node: &Reading, component: NodeComponent) -> Vec<String> {
+    let changed: i64 = last_change(node, component);
+    if node.is_bundle(component) {
+        return of_bundle(node, component, changed);
     }
-    let runs: bool = node.process(part).is_some();
-    let started: Option<i64> = last_start(node, part).filter(|started| runs || *started >= changed);
+    let runs: bool = node.process(component).is_some();
+    let started: Option<i64> = last_start(node, component).filter(|started| runs || *started >= changed);
     let since: Option<i64> = started.map(|started| {
         if runs {
             started.max(node.now() - RECENT)
@@ -99,35 +99,35 @@ pub(super) fn errors(node: &Reading, part: Part) -> Vec<String> {
             started
         }
     });
-    let mut lines: Vec<String> = match (part, since) {
+    let mut lines: Vec<String> = match (component, since) {
         (_, None) => Vec::new(),
         // Tenants choose the text of errors about their pods.
-        (Part::Unit(name), Some(since)) => journal(node, name, since)
+        (NodeComponent::Unit(name), Some(since)) => journal(node, name, since)
             .filter(|line| !line.contains(" pod="))
             .collect(),
-        (Part::Pod(name), Some(since)) => of_container(node.ask("log", name).unwrap_or_default(), since),
+        (NodeComponent::Pod(name), Some(since)) => of_container(node.ask("log", name).unwrap_or_default(), since),
     };
-    if part.is_pod() && !runs {
-        lines.extend(of_kubelet(node, part, changed.max(started.unwrap_or_default())));
+    if component.is_pod() && !runs {
+        lines.extend(of_kubelet(node, component, changed.max(started.unwrap_or_default())));
     }
     lines.dedup();
     lines
 }
 
-/// All parts share one journal, and fail when the first one ends the process. So the error that has ended it comes last.
-fn of_bundle(node: &Reading, part: Part, changed: i64) -> Vec<String> {
-    let Some(started) = last_start(node, part) else {
+/// All components share one journal, and fail when the first one ends the process. So the error that has ended it comes last.
+fn of_bundle(node: &Reading, component: NodeComponent, changed: i64) -> Vec<String> {
+    let Some(started) = last_start(node, component) else {
         return Vec::new();
     };
-    let mut lines: Vec<String> = match node.process(part) {
+    let mut lines: Vec<String> = match node.process(component) {
         // This try has not yet come to its error.
-        Some(_) if is_in_loop(node, part) => {
-            let question: String = format!("{} {}", part.name(), changed.max(started - RECENT));
+        Some(_) if is_in_loop(node, component) => {
+            let question: String = format!("{} {}", component.name(), changed.max(started - RECENT));
             errors_in(node.ask("journal", &question).unwrap_or_default()).collect()
         }
-        Some(_) => journal(node, part.name(), started.max(node.now() - RECENT)).collect(),
+        Some(_) => journal(node, component.name(), started.max(node.now() - RECENT)).collect(),
         None if started < changed => return Vec::new(),
-        None => journal(node, part.name(), started).collect(),
+        None => journal(node, component.name(), started).collect(),
     };
     lines.retain(|line| !BESIDE_THE_POINT.iter().any(|words| line.contains(words)));
     lines.sort_by_key(|line| ENDINGS.iter().any(|words| line.contains(words)) && !line.contains("context canceled"));
@@ -171,7 +171,7 @@ fn errors_in(journal: &str) -> impl Iterator<Item = String> {
     let is_summary = |line: &&str| {
         ["Failed with result", "Main process exited", "Scheduled restart"]
             .iter()
-            .any(|part| line.contains(part))
+            .any(|component| line.contains(component))
     };
     journal
         .lines()
@@ -186,15 +186,15 @@ pub(super) fn of_container(log: &str, since: i64) -> Vec<String> {
 }
 
 /// The kubelet knows why a container does not even start.
-fn of_kubelet(node: &Reading, part: Part, since: i64) -> Vec<String> {
+fn of_kubelet(node: &Reading, component: NodeComponent, since: i64) -> Vec<String> {
     let since: i64 = since
         .max(node.now() - BACK_OFF)
         .max(last_start(node, KUBELET).unwrap_or_default());
-    let names: [String; 2] = [format!("pod=\"kube-system/{}-", part.name()), part.manifest()];
+    let names: [String; 2] = [format!("pod=\"kube-system/{}-", component.name()), component.manifest()];
     let is_effect = |line: &str| {
         ["CrashLoopBackOff", "mirror pod", "status for pod", "dial tcp"]
             .iter()
-            .any(|part| line.contains(part))
+            .any(|component| line.contains(component))
     };
     // A pull fails with the same words as a request to the API server.
     let is_of_image = |line: &str| line.contains("Image") || line.contains(" image ");

@@ -12,7 +12,7 @@ pub use super::{
     gather::read,
     leads::{Difference, compare},
     settings::{Setting, is_typo, parse},
-    steps::{is_plain, on_node, on_nodes},
+    steps::is_plain,
 };
 
 impl Reading {
@@ -73,7 +73,7 @@ impl Reading {
 
     /// How the settings of its container runtime differ from those of a working node.
     pub fn runtime_differences(&self, peer: &Self) -> Vec<Difference> {
-        let files = self.runtimes().into_iter().flat_map(|part| self.files(part));
+        let files = self.runtimes().into_iter().flat_map(|component| self.files(component));
         let each = files.filter_map(|file| {
             let (own, usual) = (self.file(&file), peer.file(&file));
             Some(compare(

@@ -8,6 +8,7 @@ mod bundled;
 mod case;
 mod causes;
 mod chain;
+mod components;
 mod decide;
 mod fault;
 mod gather;
@@ -17,7 +18,6 @@ pub mod methods;
 mod notes;
 mod objects;
 mod parsed;
-mod parts;
 mod proofs;
 mod reading;
 mod relapse;
@@ -33,7 +33,7 @@ mod tests;
 mod watch;
 
 pub use self::{
-    decide::{Depth, Diagnosis, View},
+    decide::{Depth, NodeDiagnosis, View},
     fault::{Fault, Kind, Link, Outlook},
     gather::{allows_swap, examine},
     proofs::Serving,

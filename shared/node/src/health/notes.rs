@@ -1,6 +1,9 @@
 //! What is no fault, but belongs on the screen: the parts of a node that are unread, a wrong clock, and a missing serving certificate.
 
-use upkeep::ui::{command, list};
+use upkeep::{
+    hint::{Hints, on_node},
+    ui::{command, list},
+};
 
 use super::{
     Reading,
@@ -8,7 +11,6 @@ use super::{
         host,
         rivals::{removal, rivals},
     },
-    steps::on_node,
 };
 
 /// Functions of `read.sh`, and what they read with which tool.
@@ -51,9 +53,12 @@ pub(super) fn clock(node: &Reading) -> Option<String> {
 
 /// The kubelet can choose the other file at its next start.
 pub(super) fn second_manifests(node: &Reading) -> impl Iterator<Item = String> {
-    let all = node.static_pods().into_iter().flat_map(|part| rivals(node, part));
+    let all = node
+        .static_pods()
+        .into_iter()
+        .flat_map(|component| rivals(node, component));
     all.map(|(file, _)| {
-        let step: String = on_node(&node.name, &removal(&file));
+        let step: Hints = on_node(&node.name, removal(&file));
         format!("the kubelet also reads {file}, and can run it instead of the usual manifest; {step}")
     })
 }

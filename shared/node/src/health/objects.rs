@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::{
     Reading, View,
-    parts::{KUBELET, Part},
+    components::{KUBELET, NodeComponent},
 };
 
 /// In seconds. A kubelet renews its Lease every 10.
@@ -40,10 +40,10 @@ pub(super) fn condition<'a>(node: &'a Value, kind: &str) -> Option<&'a Value> {
 }
 
 /// That of the kubelet, or that of the leader among the controllers with this name.
-pub(super) fn lease_path(node: &Reading, part: Part) -> Option<String> {
-    let (namespace, name): (&str, String) = match part {
-        _ if node.holder(KUBELET) == part || part == KUBELET => ("kube-node-lease", node.registered_name()?),
-        _ => ("kube-system", part.name().to_owned()),
+pub(super) fn lease_path(node: &Reading, component: NodeComponent) -> Option<String> {
+    let (namespace, name): (&str, String) = match component {
+        _ if node.holder(KUBELET) == component || component == KUBELET => ("kube-node-lease", node.registered_name()?),
+        _ => ("kube-system", component.name().to_owned()),
     };
     Some(format!(
         "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"

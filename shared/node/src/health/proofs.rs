@@ -5,12 +5,13 @@
 
 use jiff::Timestamp;
 use serde_json::Value;
+use upkeep::hint::say;
 
 use super::{
     Depth, Fault, Link, Outlook, Reading, View,
+    components::{API_SERVER, CONTROLLERS, KUBECONFIG, KUBELET, NodeComponent},
     decide::has_new_process,
     objects::{condition, lease_path},
-    parts::{API_SERVER, CONTROLLERS, KUBECONFIG, KUBELET, Part},
     steps::log_hint,
     system::url,
 };
@@ -117,16 +118,16 @@ fn get(node: &Reading, function: &'static str, request: &str) -> Result<Value, S
     Err(format!("{:.300}", check.unwrap_or(last)))
 }
 
-fn failure(node: &Reading, link: Link, part: Part, text: &str, why: &str) -> Fault {
-    let part: Part = node.holder(part);
+fn failure(node: &Reading, link: Link, component: NodeComponent, text: &str, why: &str) -> Fault {
+    let component: NodeComponent = node.holder(component);
     Fault {
         outlook: if has_new_process(node) {
             Outlook::Settles
         } else {
             Outlook::Open
         },
-        hint: log_hint(node, part),
-        ..Fault::unexplained(node, link, part, &format!("{text}: {why}"))
+        hint: log_hint(node, component),
+        ..Fault::unexplained(node, link, component, &format!("{text}: {why}"))
     }
 }
 
@@ -167,31 +168,31 @@ fn endpoint(node: &Reading, view: &View) -> Verdict {
     };
     let text: String = format!("its API server is ready, but the endpoint {server} does not answer");
     Verdict::fails(Fault {
-        id: ENDPOINT.to_owned(),
-        hint: "check what serves that address, such as kube-vip, keepalived or a load balancer".to_owned(),
+        id: ENDPOINT,
+        hint: say("check what serves that address, such as kube-vip, keepalived or a load balancer"),
         ..failure(node, Link::Access, API_SERVER, &text, &why)
     })
 }
 
 /// A renewal from before the start of the process can be that of the one that has ended.
-fn renewal(node: &Reading, part: Part) -> Result<(), String> {
-    let (path, kubeconfig) = lease_path(node, part)
+fn renewal(node: &Reading, component: NodeComponent) -> Result<(), String> {
+    let (path, kubeconfig) = lease_path(node, component)
         .zip(
-            node.kubeconfig(part)
-                .or((part == KUBELET).then(|| KUBECONFIG.to_owned())),
+            node.kubeconfig(component)
+                .or((component == KUBELET).then(|| KUBECONFIG.to_owned())),
         )
         .ok_or("its kubeconfig is unknown")?;
     let lease: Value = get(node, "api", &format!("{path} {kubeconfig}"))?;
     let renewed: Option<Timestamp> = lease["spec"]["renewTime"].as_str().and_then(|time| time.parse().ok());
-    match renewed.zip(node.process(part)) {
+    match renewed.zip(node.process(component)) {
         Some((renewed, process)) if node.now() - renewed.as_second() < process.age.min(FRESH) => Ok(()),
         _ => Err("its Lease is not renewed".to_owned()),
     }
 }
 
 fn leaders(node: &Reading, _: &View) -> Verdict {
-    let elects = |part: &Part| {
-        node.setting(*part, "--leader-elect")
+    let elects = |component: &NodeComponent| {
+        node.setting(*component, "--leader-elect")
             .is_none_or(|setting| setting.value != "false")
     };
     // With SQLite, k3s holds no election.
@@ -199,18 +200,18 @@ fn leaders(node: &Reading, _: &View) -> Verdict {
         return Verdict::DoesNotApply;
     }
     // Both Leases are asked for in one round.
-    let renewals: Vec<(Part, Result<(), String>)> = CONTROLLERS
+    let renewals: Vec<(NodeComponent, Result<(), String>)> = CONTROLLERS
         .into_iter()
         .filter(elects)
-        .map(|part| (part, renewal(node, part)))
+        .map(|component| (component, renewal(node, component)))
         .collect();
-    for (part, renewal) in renewals {
+    for (component, renewal) in renewals {
         if let Err(why) = renewal {
             return Verdict::fails(failure(
                 node,
                 Link::Controllers,
-                part,
-                &format!("{part} does not work"),
+                component,
+                &format!("{component} does not work"),
                 &why,
             ));
         }
@@ -259,7 +260,7 @@ fn admin(node: &Reading, view: &View) -> Verdict {
     };
     let text: String = format!("{ADMIN} cannot read its Node");
     Verdict::fails(Fault {
-        hint: "check its current context, and the ClusterRoleBinding of the group in its certificate".to_owned(),
+        hint: say("check its current context, and the ClusterRoleBinding of the group in its certificate"),
         ..failure(node, Link::Node, API_SERVER, &text, &why)
     })
 }
@@ -269,7 +270,7 @@ fn other_servers(node: &Reading, view: &View) -> Verdict {
         if let Err(why) = readiness(node, address) {
             let text: String = format!("the API server at {address} is not ready");
             return Verdict::fails(Fault {
-                hint: "give SSH access to its node, or run this command there".to_owned(),
+                hint: say("give SSH access to its node, or run this command there"),
                 ..failure(node, Link::Node, API_SERVER, &text, &why)
             });
         }

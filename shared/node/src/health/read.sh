@@ -45,11 +45,8 @@ ask_unit() {
 		-p FragmentPath -p DropInPaths "$1"
 }
 
-# Pods can run programs with the same names, but in other networks. The kernel keeps 15 characters of a name.
 ask_processes() {
-	grep -slxE 'etcd|kube-apiserver|kube-controller|kube-scheduler' /proc/[0-9]*/comm | while read -r comm; do
-		! [ "${comm%comm}ns/net" -ef /proc/self/ns/net ] || cat "${comm%comm}stat" || :
-	done
+	for process in $(node_processes 'etcd|kube-apiserver|kube-controller|kube-scheduler'); do cat "$process/stat" || :; done
 }
 
 ask_arguments() { tr '\0' '\n' <"/proc/$1/cmdline" | hide; }

@@ -3,7 +3,7 @@
 use super::{
     Fault, Link, Outlook, Reading,
     chain::{BRIEFLY, LONGEST_TRY},
-    parts::Part,
+    components::NodeComponent,
     steps::log_hint,
 };
 
@@ -14,26 +14,26 @@ pub(super) fn unproven(node: &Reading) -> Option<Fault> {
         .into_iter()
         .chain([node.kubelet()])
         .chain(node.etcd_unit());
-    units.into_iter().find_map(|part| unproven_unit(node, part))
+    units.into_iter().find_map(|component| unproven_unit(node, component))
 }
 
-fn unproven_unit(node: &Reading, part: Part) -> Option<Fault> {
-    let age: i64 = node.process(part)?.age;
+fn unproven_unit(node: &Reading, component: NodeComponent) -> Option<Fault> {
+    let age: i64 = node.process(component)?.age;
     if age >= LONGEST_TRY {
         return None;
     }
-    let longest: i64 = longest_try(node.ask("tries", part.name())?)?;
+    let longest: i64 = longest_try(node.ask("tries", component.name())?)?;
     // A bundle starts one component after another, so after a correction it can fail much later than before.
     let needed: i64 = match longest {
-        _ if node.is_bundle(part) => LONGEST_TRY,
+        _ if node.is_bundle(component) => LONGEST_TRY,
         ..BRIEFLY => 0,
         _ => longest + BRIEFLY,
     };
-    let text: String = format!("{part} has been crashing, and has not yet run for {needed} seconds");
+    let text: String = format!("{component} has been crashing, and has not yet run for {needed} seconds");
     (age < needed).then(|| Fault {
         outlook: Outlook::Settles,
-        hint: log_hint(node, part),
-        ..Fault::unexplained(node, Link::Node, part, &text)
+        hint: log_hint(node, component),
+        ..Fault::unexplained(node, Link::Node, component, &text)
     })
 }
 

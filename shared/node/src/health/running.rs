@@ -1,21 +1,21 @@
-//! The process of a part, its ports, and the URLs at which it shows its health.
+//! The process of a component, its ports, and the URLs at which it shows its health.
 
 use serde_json::Value;
 
 use super::{
     Reading,
-    parts::{API_SERVER, ETCD, KUBELET, Part},
+    components::{API_SERVER, ETCD, KUBELET, NodeComponent},
     system::{Listener, Process, url},
 };
 
 impl Reading {
-    pub(super) fn process(&self, part: Part) -> Option<Process> {
-        match self.holder(part) {
-            Part::Unit(name) => {
+    pub(super) fn process(&self, component: NodeComponent) -> Option<Process> {
+        match self.holder(component) {
+            NodeComponent::Unit(name) => {
                 self.parse_process(self.ask("kernel", &format!("{}/stat", self.unit(name)?.get("MainPID")))?)
             }
-            Part::Pod(_) => {
-                let name: String = format!("({})", part.program());
+            NodeComponent::Pod(_) => {
+                let name: String = format!("({})", component.program());
                 let own = self.ask("processes", "")?.lines().filter(|line| line.contains(&name));
                 own.filter_map(|line| self.parse_process(line))
                     .min_by_key(|process| process.age)
@@ -24,15 +24,15 @@ impl Reading {
     }
 
     /// The URLs at which it shows its health. For a pod, those that the kubelet asks.
-    pub(super) fn probes(&self, part: Part) -> Vec<String> {
-        if part == self.kubelet() {
+    pub(super) fn probes(&self, component: NodeComponent) -> Vec<String> {
+        if component == self.kubelet() {
             return self.kubelet_probes();
         }
-        if self.holder(part) != part {
-            return Vec::from_iter(self.inner_probe(part));
+        if self.holder(component) != component {
+            return Vec::from_iter(self.inner_probe(component));
         }
-        let pod: Value = if part.is_pod() {
-            self.document(&part.manifest())
+        let pod: Value = if component.is_pod() {
+            self.document(&component.manifest())
         } else {
             Value::Null
         };
@@ -54,28 +54,28 @@ impl Reading {
         each.collect()
     }
 
-    /// That of a part inside of another process, which has no manifest.
-    fn inner_probe(&self, part: Part) -> Option<String> {
-        match part {
+    /// That of a component inside of another process, which has no manifest.
+    fn inner_probe(&self, component: NodeComponent) -> Option<String> {
+        match component {
             ETCD => Some(url("http", "127.0.0.1", "2381", "/health?exclude=NOSPACE")),
             API_SERVER => Some(format!("{}/livez", self.server(KUBELET)?.value)),
             _ => None,
         }
     }
 
-    /// Whether a port is one of this part. All units of a bundle have one program, and one that has just ended has no cgroup.
-    pub(super) fn has_opened(&self, part: Part, open: &Listener<'_>) -> bool {
-        if !self.is_bundle(part) {
-            return open.program == part.program();
+    /// Whether a port is one of this component. All units of a bundle have one program, and one that has just ended has no cgroup.
+    pub(super) fn has_opened(&self, component: NodeComponent, open: &Listener<'_>) -> bool {
+        if !self.is_bundle(component) {
+            return open.program == component.program();
         }
         self.ask("kernel", &format!("{}/cgroup", open.process))
-            .is_none_or(|groups| groups.is_empty() || groups.contains(&format!("/{}.service", part.name())))
+            .is_none_or(|groups| groups.is_empty() || groups.contains(&format!("/{}.service", component.name())))
     }
 
-    fn runs_with_its_files(&self, part: Part) -> bool {
+    fn runs_with_its_files(&self, component: NodeComponent) -> bool {
         let is_older = |file: &String, age: i64| self.changed(file).is_none_or(|time| time < self.now() - age);
-        self.process(part)
-            .is_some_and(|process| self.files(part).iter().all(|file| is_older(file, process.age)))
+        self.process(component)
+            .is_some_and(|process| self.files(component).iter().all(|file| is_older(file, process.age)))
     }
 
     fn kubelet_probes(&self) -> Vec<String> {

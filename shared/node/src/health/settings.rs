@@ -22,7 +22,7 @@ static JSON: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r#""([^"]+)" *: *(\[[^\]]*\]|"[^"]*"|[\w.]*)"#).ok());
 
 /// A flag, a key or an entry of a list, and its place.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Setting {
     /// The path or the name of its file.
     pub file: String,

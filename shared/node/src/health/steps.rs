@@ -1,47 +1,31 @@
 //! Commands that the user pastes. Each edit first keeps a copy in `/root`, where the kubelet reads no manifest.
 
 use upkeep::{
+    hint::{Hints, on_node},
     ssh::sudo_command,
-    ui::{list, quoted},
+    ui::quoted,
 };
 
 use super::{
     Reading,
     case::Case,
+    components::NodeComponent,
     leads::Difference,
-    parts::Part,
     settings::{HIDDEN, Setting, is_typo},
 };
 
-/// How many nodes a hint names.
-const MOST_NAMES: usize = 20;
-
-/// A hint with a command for root on a node.
-pub fn on_node(node: &str, line: &str) -> String {
-    format!("on node {node}, as root: '{line}'")
-}
-
-/// A hint that [`on_node`] has made for `node`, for all of these nodes.
-pub fn on_nodes(hint: &str, node: &str, nodes: &[String]) -> String {
-    let place: String = match nodes {
-        [only] => format!("on node {only}"),
-        _ => format!("on each of the nodes {}", list(nodes, MOST_NAMES)),
+/// How the user reads the log of a component.
+pub(super) fn log_hint(node: &Reading, component: NodeComponent) -> Hints {
+    let line: String = match component {
+        NodeComponent::Unit(name) => format!("journalctl -u {name} -n 50"),
+        NodeComponent::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
     };
-    hint.replace(&format!("on node {node},"), &format!("{place},"))
+    on_node(&node.name, &line).prefixed("for its log")
 }
 
-/// How the user reads the log of a part.
-pub(super) fn log_hint(node: &Reading, part: Part) -> String {
-    let line: String = match part {
-        Part::Unit(name) => format!("journalctl -u {name} -n 50"),
-        Part::Pod(name) => format!("tail /var/log/pods/kube-system_{name}-*/*/*.log"),
-    };
-    format!("for its log, {}", on_node(&node.name, &line))
-}
-
-/// [`sudo_command`] in quotes.
+/// A command of a plugin that reaches nodes as this run does.
 pub(super) fn plugin(program: &str, words: &[&str]) -> String {
-    format!("'{}'", sudo_command(program, words, &[]))
+    sudo_command(program, words, &[])
 }
 
 /// Whether it needs no escape between double quotes or in a replacement of sed.
@@ -52,19 +36,20 @@ pub fn is_plain(text: &str) -> bool {
             .all(|c| c.is_ascii_alphanumeric() || " -_.,/:=@+*".contains(c))
 }
 
-/// The command, and what makes the part use its result. A new kubelet starts a static pod without a pause.
-pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
-    let unit: &str = match case.node.holder(case.part) {
-        Part::Unit(name) => name,
-        Part::Pod(_)
-            if line.contains(&format!("{};", case.part.manifest())) || line.ends_with(&case.part.manifest()) =>
+/// The command, and what makes the component use its result. A new kubelet starts a static pod without a pause.
+pub(super) fn then_restart(case: &Case<'_>, line: &str) -> Hints {
+    let unit: &str = match case.node.holder(case.component) {
+        NodeComponent::Unit(name) => name,
+        NodeComponent::Pod(_)
+            if line.contains(&format!("{};", case.component.manifest()))
+                || line.ends_with(&case.component.manifest()) =>
         {
             return on_node(&case.node.name, line);
         }
-        Part::Pod(_) => {
+        NodeComponent::Pod(_) => {
             let line: String = format!(
                 "{line} && {{ pkill -x {} || :; systemctl restart kubelet; }}",
-                case.part.program()
+                case.component.program()
             );
             return on_node(&case.node.name, &line);
         }
@@ -82,11 +67,11 @@ pub(super) fn then_restart(case: &Case<'_>, line: &str) -> String {
     };
     on_node(
         &case.node.name,
-        &format!("{reset}{line} && {reload}systemctl restart {unit}"),
+        format!("{reset}{line} && {reload}systemctl restart {unit}"),
     )
 }
 
-pub(super) fn with_copy(case: &Case<'_>, file: &str, program: &str) -> String {
+pub(super) fn with_copy(case: &Case<'_>, file: &str, program: &str) -> Hints {
     let copy: String = quoted(&format!("/root/{}", file.rsplit('/').next().unwrap_or_default()));
     then_restart(
         case,
@@ -94,16 +79,16 @@ pub(super) fn with_copy(case: &Case<'_>, file: &str, program: &str) -> String {
     )
 }
 
-pub(super) fn sed(case: &Case<'_>, file: &str, script: &str) -> String {
+pub(super) fn sed(case: &Case<'_>, file: &str, script: &str) -> Hints {
     with_copy(case, file, &format!("sed -i \"{script}\""))
 }
 
-pub(super) fn editor(case: &Case<'_>, file: &str, line: usize) -> String {
+pub(super) fn editor(case: &Case<'_>, file: &str, line: usize) -> Hints {
     with_copy(case, file, &format!("${{EDITOR:-vi}} +{line}"))
 }
 
 /// Replaces a part of a setting.
-pub(super) fn replace(case: &Case<'_>, setting: &Setting, old: &str, new: &str) -> String {
+pub(super) fn replace(case: &Case<'_>, setting: &Setting, old: &str, new: &str) -> Hints {
     // The same text can be earlier in the line.
     let (old, new): (&str, String) = match setting.text.rsplit_once(old).filter(|_| is_plain(&setting.text)) {
         Some((before, after)) => (&setting.text, format!("{before}{new}{after}")),
@@ -128,21 +113,21 @@ fn is_only_item(case: &Case<'_>, setting: &Setting) -> bool {
     };
     let next: Option<&str> = from_key.find(|line| !line.is_empty() && !line.starts_with('#'));
     let is_item = |line: &str| line.starts_with("- ");
-    case.node.is_bundle(case.part)
+    case.node.is_bundle(case.component)
         && setting.line > 1
         && key.ends_with(':')
         && is_item(item)
         && !next.is_some_and(is_item)
 }
 
-pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
+pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> Hints {
     let in_line = case
         .settings
         .iter()
         .filter(|other| other.file == setting.file && other.line == setting.line);
     let is_whole_line: bool = in_line.count() == 1 && !setting.file.ends_with(".json");
     match setting.is_flag() {
-        true if !case.part.is_pod() => replace(case, setting, &setting.text, ""),
+        true if !case.component.is_pod() => replace(case, setting, &setting.text, ""),
         is_flag if is_whole_line && (is_flag || !setting.value.is_empty()) => {
             let lines: String = match is_only_item(case, setting) {
                 true => format!("{},{}d", setting.line - 1, setting.line),
@@ -155,7 +140,7 @@ pub(super) fn remove(case: &Case<'_>, setting: &Setting) -> String {
 }
 
 /// Gives the file what the reference has.
-pub(super) fn align(case: &Case<'_>, difference: &Difference) -> String {
+pub(super) fn align(case: &Case<'_>, difference: &Difference) -> Hints {
     match (&difference.actual, &difference.usual) {
         (Some(own), Some(usual)) if own.key != usual.key => replace(case, own, &own.key, &usual.key),
         (Some(own), Some(usual)) => replace(case, own, &own.value, &usual.value),
@@ -165,24 +150,20 @@ pub(super) fn align(case: &Case<'_>, difference: &Difference) -> String {
 }
 
 /// The edit that a reference suggests for a wrong setting.
-pub(super) fn by_reference(case: &Case<'_>, setting: &Setting) -> Option<String> {
+pub(super) fn by_reference(case: &Case<'_>, setting: &Setting) -> Option<Hints> {
     let difference: &Difference = case
         .differences()
         .iter()
         .find(|one| one.actual.as_ref() == Some(setting))?;
     Some(match &difference.usual {
-        Some(_) => format!("to set it as {} has it, {}", difference.source, align(case, difference)),
-        None => format!(
-            "{} lacks it; to remove it, {}",
-            difference.source,
-            align(case, difference)
-        ),
+        Some(_) => align(case, difference).prefixed(format!("to set it as {} has it", difference.source)),
+        None => align(case, difference).prefixed(format!("{} lacks it; to remove it", difference.source)),
     })
 }
 
 /// The same, else an editor at its line.
-pub(super) fn correct(case: &Case<'_>, setting: &Setting) -> String {
-    by_reference(case, setting).unwrap_or_else(|| format!("to edit it, {}", editor(case, &setting.file, setting.line)))
+pub(super) fn correct(case: &Case<'_>, setting: &Setting) -> Hints {
+    by_reference(case, setting).unwrap_or_else(|| editor(case, &setting.file, setting.line).prefixed("to edit it"))
 }
 
 /// An existing path of which this one can be a typo.

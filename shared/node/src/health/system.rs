@@ -1,13 +1,14 @@
 //! Units, processes, disks, swap, addresses and ports in a reading.
 
-use std::net::IpAddr;
+use std::{net::IpAddr, ops::Deref};
 
 use http::Uri;
 use jiff::Timestamp;
+use upkeep::machine::Properties;
 
 use super::{
     Reading,
-    parts::KUBELET,
+    components::KUBELET,
     reading::{Outcome, seconds},
     settings::{Setting, last},
 };
@@ -20,7 +21,15 @@ const TLS_ALERTS: [&str; 2] = [" alert", "Peer reports"];
 
 /// The output of `systemctl show` for one unit.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Unit<'a>(&'a str);
+pub(super) struct Unit<'a>(Properties<'a>);
+
+impl<'a> Deref for Unit<'a> {
+    type Target = Properties<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Process {
@@ -71,17 +80,9 @@ pub(super) enum Failure {
     Unhealthy(String),
 }
 
-impl<'a> Unit<'a> {
-    pub fn get(self, key: &str) -> &'a str {
-        upkeep::machine::property(self.0, key)
-    }
-
+impl Unit<'_> {
     pub fn exists(self) -> bool {
         !["", "not-found"].contains(&self.get("LoadState"))
-    }
-
-    pub fn is_active(self) -> bool {
-        self.get("ActiveState") == "active"
     }
 
     pub fn has_failed(self) -> bool {
@@ -114,7 +115,9 @@ impl Failure {
 
 impl Reading {
     pub(super) fn unit(&self, name: &str) -> Option<Unit<'_>> {
-        self.ask("unit", name).filter(|text| !text.is_empty()).map(Unit)
+        self.ask("unit", name)
+            .filter(|text| !text.is_empty())
+            .map(|text| Unit(Properties(text)))
     }
 
     /// `stat` is that file of a process. A zombie counts as none.

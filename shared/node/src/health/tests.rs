@@ -4,6 +4,7 @@ mod follow;
 mod k3s;
 mod kernel;
 mod other_clusters;
+mod replay;
 #[cfg(target_os = "linux")]
 mod scripts;
 
@@ -11,7 +12,7 @@ use std::fs;
 
 use regex_lite::Regex;
 
-use super::{causes::messages, parts::CONFIG, settings::parse, *};
+use super::{causes::messages, components::CONFIG, settings::parse, *};
 
 pub(super) struct Recorded {
     pub own: Reading,
@@ -36,8 +37,8 @@ impl Recorded {
         self.set(question, &answer)
     }
 
-    fn diagnose(&self) -> Diagnosis {
-        Diagnosis::of(&self.own, &self.others, &View::default())
+    fn diagnose(&self) -> NodeDiagnosis {
+        NodeDiagnosis::of(&self.own, &self.others, &View::default())
     }
 
     fn fault(&self) -> Fault {
@@ -65,7 +66,7 @@ fn a_difference_on_a_working_node_is_no_fault() {
 #[test]
 fn an_unread_node_is_not_healthy() {
     assert!(
-        Diagnosis::of(&Reading::default(), &[], &View::default())
+        NodeDiagnosis::of(&Reading::default(), &[], &View::default())
             .unread
             .is_some()
     );
@@ -133,7 +134,10 @@ fn an_error_names_its_setting_until_the_file_changes() {
         fault.needs_user() && fault.evidence[0].contains("mode: Webhok"),
         "{fault:?}"
     );
-    assert!(fault.hint.contains("|mode: Webhok|mode: Webhook|"), "{fault:?}");
+    assert!(
+        fault.hint.to_string().contains("|mode: Webhok|mode: Webhook|"),
+        "{fault:?}"
+    );
 
     let [then, now] = [crashed.own.changed(CONFIG).unwrap(), crashed.own.now() + 1].map(|time| time.to_string());
     let fault: Fault = crashed.replace(&format!("file {CONFIG}"), &then, &now).fault();
@@ -168,7 +172,7 @@ fn the_api_server_of_the_node_itself_is_no_guess() {
         let own: String = node.own.answers[KUBECONFIG].replace("10.77.0.11:6443", server);
         let node: Recorded = node.set(KUBECONFIG, &own);
 
-        let symptom = chain::Symptom::new(Link::Kubelet, parts::KUBELET, chain::State::Down, "");
+        let symptom = chain::Symptom::new(Link::Kubelet, components::KUBELET, chain::State::Down, "");
         let case = case::Case::new(&node.own, &node.others, &symptom);
         case.differences().iter().any(|one| one.text().contains(server))
     };
@@ -198,7 +202,10 @@ fn a_unit_at_its_start_limit_keeps_the_error_of_its_last_start() {
             .set(&format!("journal kubelet {}", 1_798_756_551 + pause), REFUSAL)
             .set(JOURNAL, &log)
             .fault();
-        assert!(fault.hint.contains("|mode: Webhok|mode: Webhook|"), "{fault:?}");
+        assert!(
+            fault.hint.to_string().contains("|mode: Webhok|mode: Webhook|"),
+            "{fault:?}"
+        );
     }
 }
 
@@ -214,7 +221,7 @@ fn a_name_that_is_ignored_gets_its_line_and_its_edit() {
             .replace(&format!("file {file}"), right, wrong)
             .fault();
         assert!(
-            fault.evidence[0].starts_with(file) && fault.hint.contains(&format!("|{wrong}|{right}|")),
+            fault.evidence[0].starts_with(file) && fault.hint.to_string().contains(&format!("|{wrong}|{right}|")),
             "{fault:?}"
         );
     }
@@ -252,14 +259,14 @@ fn a_new_manifest_is_no_guess_for_the_pod_network() {
         pod_failure: Some("no sandbox".to_owned()),
         ..View::default()
     };
-    let fault: Fault = Diagnosis::of(&node.own, &node.others, &view).fault.unwrap();
+    let fault: Fault = NodeDiagnosis::of(&node.own, &node.others, &view).fault.unwrap();
     assert_eq!(fault.link, Link::PodNetwork);
     assert!(!fault.text().contains("etcd.yaml"), "{fault:?}");
 }
 
 #[test]
 fn a_node_without_curl_is_not_healthy() {
-    let diagnosis: Diagnosis = Recorded::open("control-plane").set("program curl", "").diagnose();
+    let diagnosis: NodeDiagnosis = Recorded::open("control-plane").set("program curl", "").diagnose();
     assert!(diagnosis.unread.unwrap().contains("curl"));
 }
 
@@ -270,7 +277,7 @@ fn a_cut_answer_causes_no_panic() {
         let mut cut = Recorded::open("invalid-setting");
         let answer: &mut String = cut.own.answers.get_mut(&question).unwrap();
         *answer = answer.chars().take(answer.len() / 2).collect();
-        let diagnosis: Diagnosis = cut.diagnose();
+        let diagnosis: NodeDiagnosis = cut.diagnose();
         assert!(diagnosis.fault.is_some() || diagnosis.unread.is_some(), "{question}");
     }
 }

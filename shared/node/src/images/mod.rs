@@ -40,7 +40,7 @@ pub struct Image {
 }
 
 /// What the user and the cluster say about the removal of images.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Pruning {
     /// `--prune-images`. Without it, no repair removes an image, because a registry may no longer have it.
     pub is_allowed: bool,

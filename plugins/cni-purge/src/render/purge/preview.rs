@@ -125,8 +125,8 @@ fn cells(ui: &Ui, format: Format, preview: &Preview) -> String {
 fn stays(ui: &Ui, plans: &[NodePlan]) {
     let mut lines: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for plan in plans {
-        for doubt in &plan.doubts {
-            let text = format!("{}, because {}", doubt.what, doubt.why);
+        for lookalike in &plan.lookalikes {
+            let text = format!("{}, because {}", lookalike.what, lookalike.why);
             lines.entry(text).or_default().push(&plan.node);
         }
     }

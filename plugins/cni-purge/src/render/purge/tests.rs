@@ -8,7 +8,7 @@ use upkeep::{Exit, args::DryRun, output::Format, ui::Ui};
 use super::*;
 use crate::{
     decide::{
-        Doubt,
+        Lookalike,
         plan::{Batch, Plan, Tool},
         removal::{
             NodePlan,
@@ -19,7 +19,7 @@ use crate::{
     },
     facts::{Backend, Family, NodeResidue, Policies},
 };
-use upkeep::finding::{Finding, Level};
+use upkeep::finding::{Finding, Severity};
 
 /// `cp1` has Calico, `cp2` refuses, and `cp3` is off.
 fn preview() -> Preview {
@@ -42,7 +42,7 @@ fn preview() -> Preview {
             pods: BTreeMap::from([("uid".to_owned(), "shop/web".to_owned())]),
             running: 11,
             is_only_cni: true,
-            doubts: vec![Doubt {
+            lookalikes: vec![Lookalike {
                 cni: "calico".to_owned(),
                 what: "link calibre0".to_owned(),
                 why: "it is a bridge".to_owned(),
@@ -58,7 +58,7 @@ fn preview() -> Preview {
         unknown: vec!["cp3".to_owned()],
         unreachable: vec!["cp3".to_owned()],
         unread: vec![Unread {
-            level: Level::Warn,
+            severity: Severity::Warning,
             evidence: "cannot connect to node cp3 by SSH".to_owned(),
             hint: "run 'ssh cp3'".to_owned(),
         }],
@@ -72,7 +72,7 @@ fn preview() -> Preview {
         bare: Vec::new(),
         findings: vec![Finding::new(
             "C09",
-            Level::Warn,
+            Severity::Warning,
             "node cp1: pods cannot stop (shop/web)",
         )],
     }

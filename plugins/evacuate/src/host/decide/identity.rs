@@ -3,7 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use upkeep::{Error, Result, ssh::HostError, ui::command};
+use upkeep::{
+    Error, Result,
+    hint::{as_root, on_node, say},
+    ssh::HostError,
+    ui::command,
+};
 use upkeep_drain::Ready;
 
 use super::Case;
@@ -74,16 +79,23 @@ impl Case<'_> {
         }
         if machine.holder.may_serve_control_plane() || machine.has_unclear_etcd {
             return error.hint(
-                "that cluster can be in use; for its content, on the node, as root: 'kubectl \
-                 --kubeconfig=/etc/kubernetes/admin.conf get nodes,pods -A'; only if it is a mistake, run kubeadm reset there",
+                say("that cluster can be in use")
+                    .and(
+                        on_node(
+                            &self.scene.name,
+                            "kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes,pods -A",
+                        )
+                        .prefixed("for its content"),
+                    )
+                    .and("only if it is a mistake, run kubeadm reset there"),
             );
         }
         let data: Option<String> = machine.has_etcd_data.then(|| format!("{}/member", machine.etcd_folder));
         let entries: BTreeSet<&str> = machine.files.iter().filter_map(|file| file.split('/').next()).collect();
         let moved: String = command("mv --", entries.into_iter().chain(data.as_deref()));
-        error.hint(format!(
-            "that cluster does not run here; if it is from a mistaken kubeadm init, move it aside; on the node, as root: \
-             'systemctl stop kubelet && cd /etc/kubernetes && {moved} $(mktemp -d /root/other-cluster.XXXXXX)'"
+        error.hint(as_root(
+            "that cluster does not run here; if it is from a mistaken kubeadm init, move it aside; on the node",
+            format!("systemctl stop kubelet && cd /etc/kubernetes && {moved} $(mktemp -d /root/other-cluster.XXXXXX)"),
         ))
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use upkeep::machine::host_path_in;
 
 use crate::host::facts::Manifests;
 
@@ -152,30 +153,9 @@ fn compare(name: &str, old: &Value, new: &Value, is_borrowed: bool) -> Carried {
         name: name.to_owned(),
         is_borrowed,
         differences,
-        files: files.filter_map(|(_, path)| on_node(old, path)).collect(),
+        files: files.filter_map(|(_, path)| host_path_in(old, path)).collect(),
         patch,
     }
-}
-
-fn on_node(pod: &Value, path: &str) -> Option<String> {
-    let mounts = pod["spec"]["containers"][0]["volumeMounts"].as_array()?.iter();
-    let inside = mounts.filter_map(|mount| {
-        Some((
-            mount,
-            path.strip_prefix(mount["mountPath"].as_str()?.trim_end_matches('/'))?,
-        ))
-    });
-    let (mount, rest) = inside
-        .filter(|(_, rest)| rest.is_empty() || rest.starts_with('/'))
-        .min_by_key(|(_, rest)| rest.len())?;
-    let volume: &Value = pod["spec"]["volumes"]
-        .as_array()?
-        .iter()
-        .find(|volume| volume["name"] == mount["name"])?;
-    Some(format!(
-        "{}{rest}",
-        volume["hostPath"]["path"].as_str()?.trim_end_matches('/')
-    ))
 }
 
 #[cfg(test)]

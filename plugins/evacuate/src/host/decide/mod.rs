@@ -184,7 +184,7 @@ impl Case<'_> {
     }
 
     /// A refusal that `--ignore-preflight-errors` makes a warning.
-    fn check(&self, next: &mut Next, name: &str, why: String, hint: &str) -> Result<()> {
+    fn check(&self, next: &mut Next, name: &str, why: String, hint: impl Into<String>) -> Result<()> {
         if self.options.ignores(name) {
             next.warnings.push(why);
             return Ok(());
@@ -198,7 +198,7 @@ impl Case<'_> {
     }
 
     /// The same for a node that has returned: its steps are done, and the next node does not begin.
-    fn stop(&self, name: &str, why: String, hint: &str) -> Result<()> {
+    fn stop(&self, name: &str, why: String, hint: impl Into<String>) -> Result<()> {
         let text: String = format!(
             "--{} stops at node/{}: {why}",
             self.options.operation.name(),

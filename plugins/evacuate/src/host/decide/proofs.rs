@@ -29,7 +29,7 @@ pub fn after_boot(before: &Proofs, dns_elsewhere: &[String]) -> BTreeSet<Proof> 
 }
 
 pub fn refuse_untested(case: &Case<'_>, why: String, hints: &[String]) -> Result<()> {
-    case.check(&mut Next::default(), CHECK, why, &hints.join("; "))
+    case.check(&mut Next::default(), CHECK, why, hints.join("; "))
 }
 
 /// Fails for the first of the `wanted` proofs that was tried in vain.

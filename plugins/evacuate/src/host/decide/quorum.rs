@@ -110,12 +110,12 @@ impl Case<'_> {
             Operation::Reboot | Operation::Shutdown if moves_when_off => {}
             Operation::Reboot => {
                 let why: String = format!("{}: the API server is down until that address returns", held.evidence());
-                self.check(next, "Endpoint", why, &held.hint())?;
+                self.check(next, "Endpoint", why, held.hint())?;
             }
             // The run stops those pods first, and checks that the address moves.
             Operation::Reset | Operation::Rejoin if !self.other_manifests().is_empty() => {}
             Operation::Reset | Operation::Rejoin if held.is_balanced => {}
-            _ => self.check(next, "Endpoint", held.evidence(), &held.hint())?,
+            _ => self.check(next, "Endpoint", held.evidence(), held.hint())?,
         }
         Ok(())
     }

@@ -2,6 +2,7 @@
 
 use upkeep::{
     Result,
+    hint::{Hints, as_root},
     machine::DISABLE_FSTAB_SWAP,
     ssh::HostError,
     ui::{command, list},
@@ -89,10 +90,7 @@ impl Case<'_> {
         let gained: Vec<&String> = record.dormant.intersection(&now.available).collect();
         if let Some(first) = gained.first() {
             let why: String = format!("its boot has turned on {}, which was off", list(&gained, 10));
-            let hint: String = format!(
-                "to keep it off, on this node and the next ones, as root: '{}'",
-                keep_off(first)
-            );
+            let hint: Hints = as_root("to keep it off, on this node and the next ones", keep_off(first));
             self.stop("Services", why, &hint)?;
         }
         Ok(())
@@ -130,7 +128,7 @@ impl Case<'_> {
                 next,
                 "Services",
                 format!("{name} would not start at boot"),
-                &format!("on the node, as root: 'systemctl enable {name}'"),
+                as_root("on the node", format!("systemctl enable {name}")),
             )?;
         }
         // The distributions allow swap.
@@ -141,13 +139,13 @@ impl Case<'_> {
                     Swap::Unit(unit) => (format!("the unit {unit}"), command("systemctl mask", [unit.as_str()])),
                 };
                 let why: String = format!("its kubelet would not start, because swap is turned on at boot: {source}");
-                self.check(next, "Swap", why, &format!("on the node, as root: '{step}'"))?;
+                self.check(next, "Swap", why, as_root("on the node", &step))?;
             }
         }
         let services: Vec<&String> = dormant(machine).collect();
         if let Some(first) = services.first() {
             let why: String = format!("its boot would turn on {}, which is off now", list(&services, 10));
-            let hint: String = format!("to keep it off, on the node, as root: '{}'", keep_off(first));
+            let hint: Hints = as_root("to keep it off, on the node", keep_off(first));
             self.check(next, "Services", why, &hint)?;
         }
         Ok(())

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use upkeep::{Result, installer::Bundle};
 use upkeep_drain::Ready;
-use upkeep_node::health::{Diagnosis, Fault, Kind, Link, Outlook, Repair};
+use upkeep_node::health::{Fault, Kind, Link, NodeDiagnosis, Outlook, Repair};
 
 use super::{Case, Next, join::drops_flag};
 use crate::host::facts::{Node, Scene};
@@ -22,7 +22,7 @@ pub enum Move<'a> {
 }
 
 /// `elapsed` is the time since the last repair, or since the beginning. No repair is made twice.
-pub fn next<'a>(diagnosis: &'a Diagnosis, done: &[Repair], elapsed: Duration) -> Move<'a> {
+pub fn next<'a>(diagnosis: &'a NodeDiagnosis, done: &[Repair], elapsed: Duration) -> Move<'a> {
     let is_new = |repair: &Repair| !done.contains(repair);
     let enabling: Vec<Repair> = diagnosis
         .disabled
@@ -47,7 +47,7 @@ pub fn next<'a>(diagnosis: &'a Diagnosis, done: &[Repair], elapsed: Duration) ->
     }
 }
 
-fn concerns_etcd(diagnosis: &Diagnosis, repair: &Repair) -> bool {
+fn concerns_etcd(diagnosis: &NodeDiagnosis, repair: &Repair) -> bool {
     let ends_containers: bool = matches!(repair, Repair::Start(unit) | Repair::Restart(unit) if unit == "docker");
     let ends_member: bool = matches!(repair, Repair::Restart(unit) if Bundle::of_unit(unit).is_some());
     diagnosis.has_etcd && (!diagnosis.runs_etcd || ends_containers || ends_member)

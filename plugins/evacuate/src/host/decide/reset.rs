@@ -4,12 +4,12 @@ use std::path::Path;
 
 use upkeep::{
     Result,
+    hint::{as_root, on_node},
     installer::{Bundle, Installer, Job, Role},
     machine::DOCKERSHIM,
     ui::{command, list},
 };
 use upkeep_drain::Ready;
-use upkeep_node::health::methods::on_node;
 
 use super::{Case, Next, Skip, Step, chosen, skipped};
 use crate::{
@@ -164,7 +164,7 @@ impl Case<'_> {
                 .hint(format!(
                     "run '{}'; then {}",
                     command("kubectl evacuate", [node.name.as_str(), "--delete"]),
-                    on_node(&node.name, &format!("systemctl restart {}", bundle.agent_unit))
+                    on_node(&node.name, format!("systemctl restart {}", bundle.agent_unit))
                 )));
         }
         let (name, script, loss) = (bundle.name, bundle.removal(role), bundle.loss_of_removal);
@@ -227,7 +227,7 @@ impl Case<'_> {
             let hint: String = match unit.filter(|_| self.options.operation == Operation::Rejoin) {
                 Some(unit) => format!(
                     "its start registers the node again; {}",
-                    on_node(&self.scene.name, &format!("systemctl restart {unit}"))
+                    on_node(&self.scene.name, format!("systemctl restart {unit}"))
                 ),
                 None => "use the tools of that distribution".to_owned(),
             };
@@ -238,9 +238,9 @@ impl Case<'_> {
                 .refusal(format!(
                     "kubeadm would remove the container {name}, because its name contains k8s_"
                 ))
-                .hint(format!(
-                    "on the node, as root: '{}'",
-                    command("docker rename", [name.as_str(), &name.replace("k8s_", "k8s-")])
+                .hint(as_root(
+                    "on the node",
+                    command("docker rename", [name.as_str(), &name.replace("k8s_", "k8s-")]),
                 )));
         }
         if !reports
@@ -318,9 +318,9 @@ impl Case<'_> {
         match mounts.next() {
             Some(mount) => Err(self
                 .refusal("a reset could delete the data of a mounted volume")
-                .hint(format!(
-                    "stop what uses it; then on the node, as root: '{}'",
-                    command("umount", [mount.path.as_str()])
+                .hint(as_root(
+                    "stop what uses it; then on the node",
+                    command("umount", [mount.path.as_str()]),
                 ))),
             None => Ok(()),
         }

@@ -1,44 +1,33 @@
 //! What the next boot of a machine changes: swap, services and SELinux.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use upkeep::machine::Properties;
 
 use crate::host::facts::{ENFORCING, Swap};
 
 /// The targets that each boot starts.
 const BOOT_TARGETS: [&str; 3] = ["sysinit.target", "basic.target", "multi-user.target"];
 
-/// A unit in the output of `systemctl show`.
-struct Unit<'a>(BTreeMap<&'a str, &'a str>);
+/// Static units, those of D-Bus, and snapd start on demand.
+fn is_daemon(unit: Properties<'_>) -> bool {
+    unit.get("Id").ends_with(".service")
+        && !unit.get("Id").starts_with("snapd")
+        && unit.get("SubState") == "running"
+        && unit.get("Type") != "dbus"
+        && ["enabled", "enabled-runtime", "disabled"].contains(&unit.get("UnitFileState"))
+}
 
-impl Unit<'_> {
-    fn get(&self, property: &str) -> &str {
-        self.0.get(property).copied().unwrap_or_default()
-    }
+fn starts_at_boot(unit: Properties<'_>) -> bool {
+    unit.is_enabled() && unit.get("WantedBy").split(' ').any(|by| BOOT_TARGETS.contains(&by))
+}
 
-    fn is_active(&self) -> bool {
-        self.get("ActiveState") == "active"
-    }
-
-    /// Static units, those of D-Bus, and snapd start on demand.
-    fn is_daemon(&self) -> bool {
-        self.get("Id").ends_with(".service")
-            && !self.get("Id").starts_with("snapd")
-            && self.get("SubState") == "running"
-            && self.get("Type") != "dbus"
-            && ["enabled", "enabled-runtime", "disabled"].contains(&self.get("UnitFileState"))
-    }
-
-    fn starts_at_boot(&self) -> bool {
-        self.get("UnitFileState") == "enabled" && self.get("WantedBy").split(' ').any(|by| BOOT_TARGETS.contains(&by))
-    }
-
-    /// Unlike a unit that has finished its work, or whose condition has failed.
-    fn is_kept_off(&self) -> bool {
-        let was_never_started: bool = self.get("ConditionTimestampMonotonic") == "0";
-        let would_stay: bool = self.get("RemainAfterExit") == "yes" || self.get("Id") == "firewalld.service";
-        let was_stopped: bool = would_stay && self.get("ConditionResult") == "yes";
-        self.get("ActiveState") == "inactive" && (was_never_started || was_stopped)
-    }
+/// Unlike a unit that has finished its work, or whose condition has failed.
+fn is_kept_off(unit: Properties<'_>) -> bool {
+    let was_never_started: bool = unit.get("ConditionTimestampMonotonic") == "0";
+    let would_stay: bool = unit.get("RemainAfterExit") == "yes" || unit.get("Id") == "firewalld.service";
+    let was_stopped: bool = would_stay && unit.get("ConditionResult") == "yes";
+    unit.get("ActiveState") == "inactive" && (was_never_started || was_stopped)
 }
 
 /// Names of units, and [`ENFORCING`].
@@ -54,10 +43,9 @@ pub struct Services {
 /// `mode` is `/sys/fs/selinux/enforce`, and `config` is `/etc/selinux/config`.
 pub fn services(shown: &str, mode: &str, config: &str) -> Services {
     let mut services = Services::default();
-    for text in shown.split("\n\n") {
-        let unit = Unit(text.lines().filter_map(|line| line.split_once('=')).collect());
+    for unit in Properties::all(shown) {
         let name: &str = unit.get("Id");
-        if unit.is_daemon() {
+        if is_daemon(unit) {
             services.daemons.insert(name.to_owned());
         }
         if unit.is_active() {
@@ -65,7 +53,7 @@ pub fn services(shown: &str, mode: &str, config: &str) -> Services {
                 .available
                 .extend(unit.get("Triggers").split_whitespace().chain([name]).map(str::to_owned));
         }
-        if unit.starts_at_boot() && unit.is_kept_off() {
+        if starts_at_boot(unit) && is_kept_off(unit) {
             services.dormant.insert(name.to_owned());
         }
     }
@@ -138,7 +126,7 @@ mod tests {
             ("Id=finished.service ConditionResult=yes", false),
             ("Id=skipped.service ConditionResult=no RemainAfterExit=yes", false),
         ] {
-            let shown = format!("ActiveState=inactive UnitFileState=enabled WantedBy=multi-user.target {properties}");
+            let shown = format!("{properties} ActiveState=inactive UnitFileState=enabled WantedBy=multi-user.target");
             assert_eq!(
                 !services(&shown.replace(' ', "\n"), "", "").dormant.is_empty(),
                 is_dormant,

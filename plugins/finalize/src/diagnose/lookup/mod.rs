@@ -66,6 +66,7 @@ impl<'a> Unknown<'a> {
 /// Kind, namespace, and grant.
 type CandidatesKey = (String, Option<String>, Grant);
 
+/// The facts, as the rules read them. For a fact that is missing, it notes the query that would read it.
 pub struct Lookup<'a> {
     pub facts: &'a Facts,
     pub knowledge: &'a Knowledge,

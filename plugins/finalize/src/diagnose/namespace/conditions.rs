@@ -1,7 +1,7 @@
 //! The conditions of a namespace: the result of the last attempt of the namespace controller.
 
 use k8s_openapi::api::core::v1 as core;
-use upkeep::report::Finding;
+use upkeep::finding::Finding;
 
 use super::reference;
 use crate::{

@@ -1,10 +1,7 @@
 //! The two lists of finalizers of a namespace: `metadata.finalizers` and `spec.finalizers`.
 
 use k8s_openapi::api::core::v1 as core;
-use upkeep::{
-    report::{Finding, ObjRef},
-    ui::plural,
-};
+use upkeep::{finding::Finding, report::ObjRef, ui::plural};
 
 use super::{content::Content, reference, spec_finalizers};
 use crate::{

@@ -3,10 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use upkeep::{
-    report::{Finding, ObjRef},
-    ui::command_on,
-};
+use upkeep::{finding::Finding, report::ObjRef, ui::command_on};
 
 use super::content::{Content, is_among};
 use crate::{

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1 as core;
-use upkeep::report::{Finding, ObjRef};
+use upkeep::{finding::Finding, report::ObjRef};
 
 use super::{content::Content, finalizers::KUBERNETES, reference, spec_finalizers};
 use crate::{
@@ -92,7 +92,7 @@ pub fn leave_behind(lookup: &Lookup<'_>, draft: &mut Draft) {
             (true, true) => "these objects can be listed",
             (true, false) => "there is no such resource or API group",
         };
-        let hint = match names.as_slice() {
+        let hint: String = match names.as_slice() {
             _ if !is_namespace => "omit the flag".into(),
             [] => "everything can be listed: omit the flag".into(),
             names => format!("these cannot be listed: {}", names.join(", ")),

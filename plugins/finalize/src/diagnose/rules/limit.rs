@@ -1,10 +1,7 @@
 //! Each finalizer costs queries and lines of the report, and a user who may write an object can add a thousand. So only
 //! the first finalizers of an object are judged. The others follow when these are removed.
 
-use upkeep::{
-    report::{Finding, ObjRef},
-    ui::plural,
-};
+use upkeep::{finding::Finding, report::ObjRef, ui::plural};
 
 use crate::{
     diagnose::{Draft, Lookup},

@@ -1,4 +1,7 @@
-//! A node, and what decides whose something on it is.
+//! The facts that show which CNI an item of a node belongs to.
+//!
+//! An item is an interface, a route, a rule or a file. An entry of the catalogue describes the items of one CNI, or of
+//! another program such as kube-proxy.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -13,7 +16,7 @@ use crate::{
     facts::{AddressRange, Agent, Cluster, Local, RangeSource, Route, given_ranges},
 };
 
-/// A node, and what decides whose something on it is.
+/// One node, with the addresses that its pods and the other nodes use.
 pub struct Context<'a> {
     /// The node.
     pub local: &'a Local,
@@ -74,7 +77,7 @@ impl<'a> Context<'a> {
         networks.any(|own| own == network) && !self.absent.contains(&entry.name.as_str())
     }
 
-    /// The entries that create such a thing. If one of them is no CNI, only that one: its things stay.
+    /// The entries that create such an item. If one of them is not a CNI, only that one, so that a removal keeps the item.
     pub fn owners(&self, creates: impl Fn(&Entry) -> bool) -> Vec<&'a Entry> {
         let entries = self.catalogue.entries.iter();
         let mut foreign = entries.clone().filter(|entry| entry.role == Role::Foreign);
@@ -125,7 +128,7 @@ impl<'a> Context<'a> {
         nodes.next().is_some()
     }
 
-    /// The entry under which the things of an entry are listed. Canal consists of Calico and Flannel: on a node with
+    /// The entry under which the items of an entry are listed. Canal consists of Calico and Flannel: on a node with
     /// Canal, nothing of these two is a leftover.
     pub fn listed(&self, entry: &'a Entry) -> &'a Entry {
         let mut entries = self.catalogue.entries.iter();

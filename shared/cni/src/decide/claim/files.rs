@@ -45,7 +45,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
             && let Some(config) = other_user(context, path, owner)
         {
             let why = format!("the CNI configuration {} reserves addresses there", config.path);
-            finds.doubt(owner, Evidence::Common, describe(&item()), why);
+            finds.lookalike(owner, Evidence::Common, describe(&item()), why);
         } else if !owners.is_empty() {
             finds.add(owners, Evidence::Exact, item());
         } else if is_in_plugins {
@@ -75,7 +75,7 @@ fn renamed<'a>(context: &Context<'a>, finds: &mut Finds<'a>, path: &str) -> Opti
         .owners(|other| other.role == Role::Foreign && any(&other.configs, file_name(original)))
         .first()
     {
-        finds.doubt(
+        finds.lookalike(
             entry,
             Evidence::Common,
             describe(&file),
@@ -85,7 +85,7 @@ fn renamed<'a>(context: &Context<'a>, finds: &mut Finds<'a>, path: &str) -> Opti
             ),
         );
     } else if let Some(other) = writer.filter(is_removed) {
-        finds.doubt(
+        finds.lookalike(
             entry,
             Evidence::Common,
             describe(&file),
@@ -93,7 +93,7 @@ fn renamed<'a>(context: &Context<'a>, finds: &mut Finds<'a>, path: &str) -> Opti
         );
         finds.add(vec![other], Evidence::Exact, file);
     } else if let Some(first) = others.next().filter(|first| original < first.path.as_str()) {
-        finds.doubt(
+        finds.lookalike(
             entry,
             Evidence::Common,
             describe(&file),

@@ -7,7 +7,7 @@ use upkeep::ui::list;
 use super::context::Context;
 use crate::{
     catalogue::{Entry, Role},
-    decide::{Claim, Doubt, Item},
+    decide::{Claim, Item, Lookalike},
 };
 
 /// How sure it is that a CNI has created something.
@@ -23,9 +23,9 @@ pub enum Evidence {
 #[derive(Default)]
 pub struct Finds<'a> {
     finds: Vec<Find<'a>>,
-    doubts: Vec<Doubt>,
-    /// Doubts that only matter if the CNI is known.
-    common_doubts: Vec<Doubt>,
+    lookalikes: Vec<Lookalike>,
+    /// Lookalikes that only matter if the CNI is known.
+    common_lookalikes: Vec<Lookalike>,
     foreign: BTreeMap<&'a str, Counts>,
 }
 
@@ -43,7 +43,7 @@ pub struct Owned<'a> {
     /// What belongs to a CNI.
     pub claims: Vec<Claim>,
     /// What only looks like it.
-    pub doubts: Vec<Doubt>,
+    pub lookalikes: Vec<Lookalike>,
     /// How much belongs to the other entries, by their name. kube-proxy can have tens of thousands of chains.
     pub foreign: BTreeMap<&'a str, Counts>,
 }
@@ -73,12 +73,12 @@ impl<'a> Finds<'a> {
     }
 
     /// Adds something that looks like an item of a CNI.
-    pub fn doubt(&mut self, entry: &Entry, evidence: Evidence, what: String, why: String) {
-        let doubts = match evidence {
-            Evidence::Exact => &mut self.doubts,
-            Evidence::Common => &mut self.common_doubts,
+    pub fn lookalike(&mut self, entry: &Entry, evidence: Evidence, what: String, why: String) {
+        let lookalikes = match evidence {
+            Evidence::Exact => &mut self.lookalikes,
+            Evidence::Common => &mut self.common_lookalikes,
         };
-        doubts.push(Doubt {
+        lookalikes.push(Lookalike {
             cni: entry.name.clone(),
             what,
             why,
@@ -93,13 +93,13 @@ impl<'a> Finds<'a> {
 
         let mut owned = Owned {
             claims: Vec::new(),
-            doubts: self.doubts,
+            lookalikes: self.lookalikes,
             foreign: self.foreign,
         };
-        let common_doubts = self.common_doubts.into_iter();
+        let common_lookalikes = self.common_lookalikes.into_iter();
         owned
-            .doubts
-            .extend(common_doubts.filter(|doubt| known.contains(doubt.cni.as_str())));
+            .lookalikes
+            .extend(common_lookalikes.filter(|lookalike| known.contains(lookalike.cni.as_str())));
         for Find { owners, evidence, item } in self.finds {
             let present = owners.iter().filter(|owner| known.contains(owner.name.as_str()));
             let present: Vec<&Entry> = present.copied().collect();
@@ -112,15 +112,15 @@ impl<'a> Finds<'a> {
             if evidence == Evidence::Common && matches!(item, Item::File(_)) {
                 continue;
             }
-            owned.doubts.push(Doubt {
+            owned.lookalikes.push(Lookalike {
                 cni: present.first().unwrap_or(&owners[0]).name.clone(),
                 what: describe(&item),
                 why: reason(&owners, &present),
             });
         }
-        for doubt in &mut owned.doubts {
-            if let Some(entry) = context.cnis().find(|entry| entry.name == doubt.cni) {
-                doubt.cni.clone_from(&context.listed(entry).name);
+        for lookalike in &mut owned.lookalikes {
+            if let Some(entry) = context.cnis().find(|entry| entry.name == lookalike.cni) {
+                lookalike.cni.clone_from(&context.listed(entry).name);
             }
         }
         owned

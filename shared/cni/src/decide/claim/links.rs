@@ -20,7 +20,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
     for link in &context.local.links {
         let owners = owners(context, link);
         if owners.is_empty() {
-            doubt(context, finds, link);
+            lookalike(context, finds, link);
         }
         finds.add(owners, Evidence::Exact, Item::Link(link.clone()));
     }
@@ -108,7 +108,7 @@ fn has_master(context: &Context<'_>, entry: &Entry, pattern: &LinkPattern, link:
 }
 
 /// Adds a link that only looks like one of a CNI.
-fn doubt(context: &Context<'_>, finds: &mut Finds<'_>, link: &Link) {
+fn lookalike(context: &Context<'_>, finds: &mut Finds<'_>, link: &Link) {
     for entry in context.cnis() {
         // Many programs use the names of links with a master.
         let mut patterns = entry.links.iter().filter(|pattern| pattern.master.is_none());
@@ -124,7 +124,7 @@ fn doubt(context: &Context<'_>, finds: &mut Finds<'_>, link: &Link) {
             }
         };
         if let Some(why) = why {
-            finds.doubt(entry, Evidence::Exact, format!("link {}", link.name), why);
+            finds.lookalike(entry, Evidence::Exact, format!("link {}", link.name), why);
             return;
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! Ownership is exact: the catalogue has patterns for whole names, and the kind of a thing has to match as well. What
 //! belongs to another program of the catalogue is never a claim, even if a pattern of a CNI matches it too. What only
-//! looks like a thing of a CNI is a doubt, and stays.
+//! looks like a thing of a CNI is a lookalike, and stays.
 
 mod blocks;
 mod bpf;
@@ -24,16 +24,16 @@ pub use self::{
     finds::{Owned, describe},
     sandboxes::{old_results, sandboxes},
 };
-use super::{Claim, Doubt};
+use super::{Claim, Lookalike};
 use crate::{
     catalogue::Catalogue,
     facts::{Cluster, Local},
 };
 
 /// What belongs to a CNI, and what only looks like it.
-pub fn claims(local: &Local, cluster: &Cluster, catalogue: &Catalogue) -> (Vec<Claim>, Vec<Doubt>) {
+pub fn claims(local: &Local, cluster: &Cluster, catalogue: &Catalogue) -> (Vec<Claim>, Vec<Lookalike>) {
     let owned = owned(&Context::new(local, cluster, catalogue));
-    (owned.claims, owned.doubts)
+    (owned.claims, owned.lookalikes)
 }
 
 /// Everything on a node that belongs to an entry of the catalogue.

@@ -48,7 +48,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
         }
         for (name, owners) in &chains {
             let what = || format!("chain {name} ({})", table.id);
-            doubt(context, finds, owners, name, |entry| &entry.chains, what);
+            lookalike(context, finds, owners, name, |entry| &entry.chains, what);
             let item = Item::Chain(table.id.clone(), (*name).to_owned());
             finds.add(owners.clone(), Evidence::Exact, item);
         }
@@ -59,7 +59,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
     for set in &context.local.sets {
         let owners = context.owners(|entry| any(&entry.sets, &set.name));
         let what = || format!("set {}", set.name);
-        doubt(context, finds, &owners, &set.name, |entry| &entry.sets, what);
+        lookalike(context, finds, &owners, &set.name, |entry| &entry.sets, what);
         finds.add(owners, Evidence::Exact, Item::Set(set.clone()));
     }
     for table in &context.local.nft {
@@ -101,7 +101,7 @@ fn find_rule<'a>(context: &Context<'a>, finds: &mut Finds<'a>, table: &Table, ch
         if let Some((entry, comment)) = similar {
             let what = format!("{} with the comment {comment}", place());
             let why = format!("{} does not write such comments", entry.title);
-            finds.doubt(entry, Evidence::Exact, what, why);
+            finds.lookalike(entry, Evidence::Exact, what, why);
         }
         return;
     };
@@ -109,7 +109,7 @@ fn find_rule<'a>(context: &Context<'a>, finds: &mut Finds<'a>, table: &Table, ch
     if rule.spec.contains(&b'\n') {
         if owner.role == Role::Cni {
             let why = "its comment has a line break, and no CNI writes such comments";
-            finds.doubt(owner, Evidence::Exact, place(), why.to_owned());
+            finds.lookalike(owner, Evidence::Exact, place(), why.to_owned());
         }
         return;
     }
@@ -147,7 +147,7 @@ fn same(some: &[&Entry], others: &[&Entry]) -> bool {
 }
 
 /// Adds something without owners whose name only looks like one of a CNI.
-fn doubt(
+fn lookalike(
     context: &Context<'_>,
     finds: &mut Finds<'_>,
     owners: &[&Entry],
@@ -165,6 +165,6 @@ fn doubt(
         cnis.find(|entry| has_prefix(entry) || patterns(entry).iter().any(|pattern| is_similar(pattern, name)))
     {
         let why = format!("{} does not use such names", entry.title);
-        finds.doubt(entry, Evidence::Exact, what(), why);
+        finds.lookalike(entry, Evidence::Exact, what(), why);
     }
 }

@@ -33,7 +33,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
                     format!("policy rule {}", rule.text),
                     "its table has routes of another program",
                 );
-                finds.doubt(entry, Evidence::Common, what, why.to_owned());
+                finds.lookalike(entry, Evidence::Common, what, why.to_owned());
             }
         }
         finds.add(owners, Evidence::Common, Item::PolicyRule(rule.clone()));
@@ -84,7 +84,7 @@ pub fn find<'a>(context: &Context<'a>, finds: &mut Finds<'a>) {
         };
         let why = "no known range of pods contains the destination".to_owned();
         if let Some(entry) = context.cnis().find(|entry| entry.name == name) {
-            finds.doubt(entry, Evidence::Common, what, why);
+            finds.lookalike(entry, Evidence::Common, what, why);
         }
     }
 }

@@ -107,7 +107,7 @@ fn cni<'a>(context: &Context<'a>, result: &CachedResult) -> Option<&'a str> {
 /// do not save them, and kube-router has none of its own. Others use the name of Calico with the plugin `ptp`.
 fn writer<'a>(context: &Context<'a>, result: &CachedResult) -> Option<&'a Entry> {
     let callers = context.owners(|entry| result.plugins.iter().any(|plugin| entry.plugins.contains(plugin)));
-    // The shim has the name of the network that it replaces.
+    // The stand-in has the name of the network that it replaces.
     let is_unknown = result.plugins.first().is_none_or(|plugin| plugin == "loopback");
     let is_open = |entry: &Entry| is_unknown || entry.plugins.is_empty();
     let owners = match callers.is_empty() {

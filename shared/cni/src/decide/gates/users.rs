@@ -5,7 +5,7 @@ use crate::{
     decide::{
         Claim, Item,
         claim::Context,
-        plan::sandboxes::{attached, multus, old_shim},
+        plan::sandboxes::{attached, multus, old_stand_in},
         target::Target,
     },
     facts::{Config, Route, Sandbox},
@@ -30,7 +30,7 @@ pub fn configuration(context: &Context<'_>, target: &Target<'_>, own: &[&Claim])
             .iter()
             .any(|claim| matches!(&claim.item, Item::Config(path) if *path == config.path));
         is_claimed && (is_named || config.plugins.first().is_none_or(|first| is_its(&first.kind)))
-            || old_shim(context.local) == Some(&config.path)
+            || old_stand_in(context.local) == Some(&config.path)
     };
     let next = context.local.configs.iter().find(|config| !is_deleted(config))?;
     let path = &next.path;

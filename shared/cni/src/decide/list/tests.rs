@@ -201,7 +201,7 @@ fn other_programs_have_counts_but_no_claims() {
     let rows = of(local(&[("docker0", "bridge"), ("calibre0", "bridge")]), Vec::new());
     let found = rows
         .iter()
-        .map(|row| (row.cni.as_str(), row.state, row.claims.len(), row.doubts.len()));
+        .map(|row| (row.cni.as_str(), row.state, row.claims.len(), row.lookalikes.len()));
     assert!(
         found.eq([("calico", State::Foreign, 0, 1), ("docker", State::Foreign, 0, 0)]),
         "{rows:?}"

@@ -83,7 +83,7 @@ pub fn plan(context: &Context<'_>, claims: &[&Claim]) -> Plan {
     network::plan(context, claims, &mut plan);
     bpf::unpin(claims, &mut plan);
     files::plan(context, claims, &mut plan);
-    sandboxes::delete_shim(context, &mut plan);
+    sandboxes::delete_stand_in(context, &mut plan);
     plan
 }
 

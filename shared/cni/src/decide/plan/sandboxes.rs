@@ -1,11 +1,11 @@
 //! Removes the sandboxes that a deleted CNI has connected.
 //!
 //! Before a container runtime removes a sandbox, it calls the plugins of the first CNI configuration. The plugin of a
-//! deleted CNI fails each time, because it needs API objects or an agent. So a shim comes first for a moment: a
+//! deleted CNI fails each time, because it needs API objects or an agent. So a stand-in comes first for a moment: a
 //! configuration for the same network in which the plugin `loopback` replaces it. New pods cannot start with it.
 
 pub(crate) mod multus;
-mod shim;
+mod stand_in;
 #[cfg(test)]
 mod tests;
 
@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::machine::{DOCKERSHIM, runtime_of};
 
-pub use self::shim::has_plugin;
+pub use self::stand_in::has_plugin;
 use super::{Batch, Plan, Tool, files::paths};
 use crate::{
     decide::{
@@ -26,7 +26,7 @@ use crate::{
 
 /// containerd connects every sandbox to this network, too.
 const LOOPBACK: &str = "cni-loopback";
-/// The network of the shim for sandboxes that their own plugin has already disconnected.
+/// The network of the stand-in for sandboxes that their own plugin has already disconnected.
 const STOPPED: &str = "stopped-pods";
 
 /// The chain of the portmap plugin. The comments of its rules name their sandbox.
@@ -39,8 +39,8 @@ pub struct Attached<'a> {
     pub sandbox: &'a Sandbox,
     /// The network to which it was added.
     pub network: &'a str,
-    /// Whether it can only be removed with the shim.
-    pub needs_shim: bool,
+    /// Whether it can only be removed with the stand-in.
+    pub needs_stand_in: bool,
 }
 
 /// The sandboxes that a CNI has connected. `claims` are its own. Nothing if the sandboxes of the runtime are unknown.
@@ -56,8 +56,8 @@ pub fn attached<'a>(context: &Context<'a>, target: &Target<'_>, claims: &[&Claim
 
     let own = configs(claims);
     let is_own = |config: &Config| own.contains(&config.path.as_str());
-    let shim = shim::path(local);
-    let configs: Vec<&Config> = local.configs.iter().filter(|config| config.path != shim).collect();
+    let stand_in = stand_in::path(local);
+    let configs: Vec<&Config> = local.configs.iter().filter(|config| config.path != stand_in).collect();
     // If the first one is invalid, containerd uses none.
     let current = configs.first().copied().filter(|config| config.error.is_none());
     let is_alone = is_only_cni(local, claims) && connected.keys().all(|cni| target.has(cni));
@@ -90,9 +90,9 @@ pub fn attached<'a>(context: &Context<'a>, target: &Target<'_>, claims: &[&Claim
         Some(Attached {
             sandbox,
             network,
-            // The plugin of the next CNI accepts them as well, and with a shim it could not disconnect its own pods.
+            // The plugin of the next CNI accepts them as well, and with a stand-in it could not disconnect its own pods.
             // But rules for host ports only disappear with the name of the old network.
-            needs_shim: !has_successor || results.iter().any(is_by_first) || has_host_port(local, &sandbox.id),
+            needs_stand_in: !has_successor || results.iter().any(is_by_first) || has_host_port(local, &sandbox.id),
         })
     });
     Some(attached.collect())
@@ -136,9 +136,9 @@ fn leads_to_pods(claims: &[&Claim]) -> bool {
 
 /// Whether a node has no other CNI configuration than those in claims.
 pub fn is_only_cni(local: &Local, claims: &[&Claim]) -> bool {
-    let (own, shim) = (configs(claims), shim::path(local));
+    let (own, stand_in) = (configs(claims), stand_in::path(local));
     let mut paths = local.configs.iter().map(|config| config.path.as_str());
-    paths.all(|path| path == shim || own.contains(&path))
+    paths.all(|path| path == stand_in || own.contains(&path))
 }
 
 /// Deletes the CNI configurations in claims.
@@ -185,7 +185,7 @@ pub fn plan(local: &Local, attached: &[Attached<'_>], claims: &[&Claim]) -> Vec<
     let mut networks: BTreeMap<&str, Vec<&Sandbox>> = BTreeMap::new();
     let mut others: Vec<&Sandbox> = Vec::new();
     for one in attached {
-        match one.needs_shim {
+        match one.needs_stand_in {
             true => networks.entry(one.network).or_default().push(one.sandbox),
             false => others.push(one.sandbox),
         }
@@ -198,15 +198,15 @@ pub fn plan(local: &Local, attached: &[Attached<'_>], claims: &[&Claim]) -> Vec<
     }
     for (network, sandboxes) in &networks {
         batches.extend([
-            shim::write(local, network),
-            shim::load(local, network),
+            stand_in::write(local, network),
+            stand_in::load(local, network),
             remove(sandboxes),
         ]);
     }
     if !networks.is_empty() {
-        // The shim is last, so that the runtime never uses the configurations of the CNI again.
-        let shim = shim::path(local);
-        let files = configs(claims).into_iter().chain([shim.as_str()]);
+        // The stand-in is last, so that the runtime never uses the configurations of the CNI again.
+        let stand_in = stand_in::path(local);
+        let files = configs(claims).into_iter().chain([stand_in.as_str()]);
         batches.extend(paths(Tool::Delete, files));
     }
     batches.extend(forget(local, attached));
@@ -235,19 +235,19 @@ pub(crate) fn remove_stopped(local: &Local, ids: &BTreeSet<String>) -> Vec<Batch
     if stopped.is_empty() {
         return Vec::new();
     }
-    let shim = shim::path(local);
-    if local.configs.iter().any(|config| config.path != shim) {
+    let stand_in = stand_in::path(local);
+    if local.configs.iter().any(|config| config.path != stand_in) {
         return vec![remove(&stopped)];
     }
     // An earlier round can have deleted the last configuration while kubelet was still stopping one of them.
     let batches = [
-        shim::write(local, STOPPED),
-        shim::load(local, STOPPED),
+        stand_in::write(local, STOPPED),
+        stand_in::load(local, STOPPED),
         remove(&stopped),
     ];
     batches
         .into_iter()
-        .chain(paths(Tool::Delete, [shim.as_str()].into_iter()))
+        .chain(paths(Tool::Delete, [stand_in.as_str()].into_iter()))
         .collect()
 }
 
@@ -280,15 +280,15 @@ fn forget(local: &Local, attached: &[Attached<'_>]) -> Option<Batch> {
     (!filters.is_empty()).then(|| Batch::new(Tool::Conntrack, filters))
 }
 
-/// The path of the shim, if it exists. After a run, it is only left if the node has lost its power meanwhile.
-pub fn old_shim(local: &Local) -> Option<&str> {
-    let shim = shim::path(local);
+/// The path of the stand-in, if it exists. After a run, it is only left if the node has lost its power meanwhile.
+pub fn old_stand_in(local: &Local) -> Option<&str> {
+    let stand_in = stand_in::path(local);
     let mut configs = local.configs.iter().map(|config| config.path.as_str());
-    configs.find(|path| *path == shim)
+    configs.find(|path| *path == stand_in)
 }
 
-/// Deletes the shim of an earlier run. No pod can start with it, so it is deleted whatever the command removes.
-pub(crate) fn delete_shim(context: &Context<'_>, plan: &mut Plan) {
-    let shim = old_shim(context.local);
-    plan.remove.extend(paths(Tool::Delete, shim.into_iter()));
+/// Deletes the stand-in of an earlier run. No pod can start with it, so it is deleted whatever the command removes.
+pub(crate) fn delete_stand_in(context: &Context<'_>, plan: &mut Plan) {
+    let stand_in = old_stand_in(context.local);
+    plan.remove.extend(paths(Tool::Delete, stand_in.into_iter()));
 }

@@ -33,7 +33,7 @@ fn plans(cni: &str, cluster: &Cluster, local: &Local, wanted: &str) {
 }
 
 #[test]
-fn docker_gets_time_to_read_the_shim() {
+fn docker_gets_time_to_read_the_stand_in() {
     let mut local = with_calico();
     (local.runtime.version, local.runtime.sandboxes) = ("docker 20.10.7".to_owned(), vec![sandbox("a")]);
     plans("calico", &Cluster::default(), &local, "/etc/cni/net.d\n\n6\na\n");

@@ -11,7 +11,7 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    Claim, Doubt, Item,
+    Claim, Item, Lookalike,
     claim::{Context, describe, owned},
     gates::{Refusal, refusals},
     plan::{
@@ -50,7 +50,7 @@ pub struct NodePlan {
     /// How much the node has of each kind: [`Item::kind`], and [`SANDBOXES`].
     pub counts: BTreeMap<&'static str, usize>,
     /// Things that stay: those that only look like a part of the CNI, and those that other programs use.
-    pub doubts: Vec<Doubt>,
+    pub lookalikes: Vec<Lookalike>,
     /// Why the node is not clean after the plan: what the user has to remove or check.
     pub stays: Vec<outcome::Reason>,
     /// Its files and folders, to be saved first.
@@ -99,7 +99,7 @@ impl Removal<'_> {
         owned
             .claims
             .retain(|claim| self.mode != Mode::Reset || !super::reset::stays(local, &claim.item));
-        owned.doubts.retain(|doubt| target.has(&doubt.cni));
+        owned.lookalikes.retain(|lookalike| target.has(&lookalike.cni));
         let mut claims: Vec<&Claim> = owned.claims.iter().collect();
 
         // If they are unknown, the node refuses.
@@ -120,7 +120,7 @@ impl Removal<'_> {
         let kept = plan::kept(&context, &claims);
         let stays = stays::of(&context, target, &claims, &kept);
         claims.retain(|claim| !kept.contains(claim));
-        owned.doubts.extend(kept.into_iter().map(|claim| Doubt {
+        owned.lookalikes.extend(kept.into_iter().map(|claim| Lookalike {
             cni: claim.cni.clone(),
             what: describe(&claim.item),
             why: "other programs use it".to_owned(),
@@ -153,7 +153,7 @@ impl Removal<'_> {
             retire: sandboxes::retire(&claims).into_iter().collect(),
             first,
             plan,
-            doubts: owned.doubts,
+            lookalikes: owned.lookalikes,
         }
     }
 }

@@ -22,7 +22,7 @@ use crate::{
     },
     facts::{Backend, Cluster, Local, Machine, NodeResidue, Objects, Policies},
 };
-use upkeep::finding::{Finding, Level};
+use upkeep::finding::{Finding, Severity};
 
 /// What a removal will do.
 pub struct Preview {
@@ -121,7 +121,7 @@ impl Preview {
                 }
                 Some(plan) if !plan.stays.is_empty() => {
                     preview.unread.extend(plan.stays.into_iter().map(|reason| Unread {
-                        level: Level::Warn,
+                        severity: Severity::Warning,
                         evidence: format!("{}: {}", plan.node, reason.text),
                         hint: reason.hint,
                     }));
@@ -271,7 +271,7 @@ pub fn important(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
         local: machine.local.as_ref().map(only_important).map_err(Clone::clone),
     });
     let mut found = unread(&machines.collect::<Vec<_>>(), &Cluster::default());
-    found.retain(|one| one.level >= Level::Warn);
+    found.retain(|one| one.severity >= Severity::Warning);
     found.extend(missing);
     found
 }
@@ -321,7 +321,7 @@ fn missing_tools(machines: &[Machine], target: &Target<'_>) -> Vec<Unread> {
                 .map(|machine| &machine.node)
                 .collect();
             (is_used && !nodes.is_empty()).then(|| Unread {
-                level: Level::Warn,
+                severity: Severity::Warning,
                 evidence: format!(
                     "{}: cannot read the {items} of {}: {package} is not installed",
                     list(nodes, 5),

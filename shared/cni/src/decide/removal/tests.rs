@@ -132,9 +132,10 @@ fn an_empty_chain_that_others_need_does_not_count() {
         "calico",
     );
     assert!(plan.is_empty(), "{plan:?}");
-    let stays =
-        |doubt: &Doubt| doubt.what == "chain cali-fw (iptables-nft filter)" && doubt.why == "other programs use it";
-    assert!(plan.doubts.iter().any(stays), "{:?}", plan.doubts);
+    let stays = |lookalike: &Lookalike| {
+        lookalike.what == "chain cali-fw (iptables-nft filter)" && lookalike.why == "other programs use it"
+    };
+    assert!(plan.lookalikes.iter().any(stays), "{:?}", plan.lookalikes);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{
     client::Feature,
-    report::{Finding, Severity},
+    finding::{Finding, Severity},
     ui::{command, list},
     webhooks::Match,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::{report::Finding, webhooks::Match};
+use upkeep::{finding::Finding, webhooks::Match};
 
 use crate::{
     facts::{Facts, Pod, Review, Service, Uid, Webhook},

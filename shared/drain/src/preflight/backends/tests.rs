@@ -129,7 +129,7 @@ fn an_old_server_or_an_unread_deployment_gets_no_hint_to_surge() {
             release: Some(Minor::of(1, minor)),
             ..guarded(on(&["t"], &json!({})), json!({}))
         };
-        let hint: Option<String> = preview(&facts, &Settings::default()).findings.remove(0).hint;
+        let hint: Option<String> = Some(preview(&facts, &Settings::default()).findings[0].hints.to_string());
         assert!(hint.as_ref().is_some_and(|hint| hint.starts_with(wanted)), "{hint:?}");
     }
 }

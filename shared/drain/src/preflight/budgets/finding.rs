@@ -2,7 +2,7 @@
 
 use upkeep::{
     client::Feature,
-    report::{Finding, Severity},
+    finding::{Finding, Severity},
     ui::plural,
 };
 
@@ -96,10 +96,8 @@ impl BudgetPods<'_> {
                 None,
             ),
         };
-        Some(Finding {
-            hint,
-            ..Finding::new(id, severity, evidence).about(self.pods.iter().map(|p| p.reference()))
-        })
+        let finding = Finding::new(id, severity, evidence).about(self.pods.iter().map(|p| p.reference()));
+        Some(finding.hint(hint.unwrap_or_default()))
     }
 
     /// What could not be read before "never" was concluded: a refusal shows no other warnings.

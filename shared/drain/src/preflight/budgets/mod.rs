@@ -9,7 +9,8 @@ mod tests;
 use std::collections::BTreeMap;
 
 use upkeep::{
-    report::{Finding, ObjRef, Severity},
+    finding::{Finding, Severity},
+    report::ObjRef,
     ui::list,
 };
 

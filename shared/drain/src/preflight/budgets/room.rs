@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::{
-    report::{Finding, ObjRef},
-    ui::plural,
-};
+use upkeep::{finding::Finding, hint::say, report::ObjRef, ui::plural};
 
 use super::{BudgetPlan, Consent, When, finding::deleted_after, severity};
 use crate::{
@@ -53,12 +50,13 @@ impl Consent {
                 },
             );
             let hint = match (on_blocked, obstacle) {
-                (OnBlocked::DeleteAfter(patience), _) => deleted_after(patience),
-                (_, Some(Obstacle { step, .. })) => {
-                    format!("{step}; or re-run with --on-blocked=delete-after=1s to bypass the budget")
+                (OnBlocked::DeleteAfter(patience), _) => say(deleted_after(patience)),
+                (_, Some(Obstacle { step, .. })) => step
+                    .clone()
+                    .and("or re-run with --on-blocked=delete-after=1s to bypass the budget"),
+                (_, None) => {
+                    "re-create the pods, change the budget, or re-run with --on-blocked=delete-after=DURATION".into()
                 }
-                (_, None) => "re-create the pods, change the budget, or re-run with --on-blocked=delete-after=DURATION"
-                    .to_owned(),
             };
             for id in ["no-room", "budget-shut"] {
                 self.repeats.extend(lost.iter().map(|pod| (id, pod.uid.clone())));

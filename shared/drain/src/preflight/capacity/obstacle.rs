@@ -4,6 +4,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 
 use k8s_openapi::api::core::v1::Taint;
 use upkeep::{
+    hint::{Hints, run, say},
     ssh::repair_command,
     ui::{command, human_bytes, list},
 };
@@ -31,7 +32,7 @@ pub struct Obstacle {
     /// `its nodeSelector disk=ssd excludes n2, n3; n4 is cordoned`.
     pub text: String,
     /// For the node that is closest to taking the pod.
-    pub step: String,
+    pub step: Hints,
 }
 
 /// What keeps a pod off a node. The rules that are hardest to change come first.
@@ -101,7 +102,7 @@ impl<'a> Filters<'a> {
         let Some(closest) = all.iter().min_by_key(|one| self.distance(one)) else {
             return Obstacle {
                 text: "this run empties every node".to_owned(),
-                step: "add a node".to_owned(),
+                step: say("add a node"),
             };
         };
         let mut groups: BTreeMap<&Rule, Vec<&str>> = BTreeMap::new();
@@ -190,48 +191,48 @@ impl<'a> Filters<'a> {
         node.taints.iter().filter_map(rule).collect()
     }
 
-    fn step(&self, Excluded { room, rules }: &Excluded<'a>) -> String {
+    fn step(&self, Excluded { room, rules }: &Excluded<'a>) -> Hints {
         let (node, name): (&Node, &str) = (room.node, &room.node.name);
         // No change of a node brings a volume there.
         let volume = rules.iter().find(|rule| matches!(rule, Rule::Volume { .. }));
         match volume.unwrap_or(&rules[0]) {
-            Rule::Volume { is_local: true, .. } => "move its data to a volume that other nodes can use".to_owned(),
-            Rule::Volume { place, .. } => format!("add a node with {place}"),
+            Rule::Volume { is_local: true, .. } => say("move its data to a volume that other nodes can use"),
+            Rule::Volume { place, .. } => say(format!("add a node with {place}")),
             Rule::Label { key, value } if !node.labels.contains_key(key) && !key.contains("kubernetes.io/") => {
                 let label: String = command("kubectl label node", [name, &format!("{key}={value}")]);
-                format!("if {name} suits it, run '{label}'")
+                run(format!("if {name} suits it"), label)
             }
-            Rule::Label { key, value } => format!("add a node with {key}={value}, or change that nodeSelector"),
-            Rule::Host(_) => "remove the host name from its nodeSelector".to_owned(),
-            Rule::NodeAffinity(_) => "add a node that matches, or change that nodeAffinity".to_owned(),
-            Rule::Beside(_) => "start such a pod on another node first".to_owned(),
+            Rule::Label { key, value } => say(format!("add a node with {key}={value}, or change that nodeSelector")),
+            Rule::Host(_) => say("remove the host name from its nodeSelector"),
+            Rule::NodeAffinity(_) => say("add a node that matches, or change that nodeAffinity"),
+            Rule::Beside(_) => say("start such a pod on another node first"),
             Rule::Apart { key, .. } if key == HOSTNAME => {
-                "add a node, or make that rule preferred instead of required".to_owned()
+                say("add a node, or make that rule preferred instead of required")
             }
-            Rule::Apart { key, .. } => {
-                format!("add a node with another {key}, or make that rule preferred instead of required")
-            }
-            Rule::Spread(_) => "set whenUnsatisfiable of that constraint to ScheduleAnyway".to_owned(),
-            Rule::HostPort(_) | Rule::Crowded => "add a node".to_owned(),
+            Rule::Apart { key, .. } => say(format!(
+                "add a node with another {key}, or make that rule preferred instead of required"
+            )),
+            Rule::Spread(_) => say("set whenUnsatisfiable of that constraint to ScheduleAnyway"),
+            Rule::HostPort(_) | Rule::Crowded => say("add a node"),
             Rule::Request { resource, .. } => match room.left_for(self.pod, resource) {
-                left @ 1.. if resource != "pods" => format!(
+                left @ 1.. if resource != "pods" => say(format!(
                     "add a node, or lower that request to the {} that {name} has free",
                     quantity(resource, left)
-                ),
-                _ => "add a node".to_owned(),
+                )),
+                _ => say("add a node"),
             },
-            Rule::Taint { key, effect, .. } => format!(
-                "add a toleration to its pods, or allow all pods on {name}: '{}'",
-                command("kubectl taint node", [name, &format!("{key}:{effect}-")])
+            Rule::Taint { key, effect, .. } => run(
+                format!("add a toleration to its pods, or allow all pods on {name}"),
+                command("kubectl taint node", [name, &format!("{key}:{effect}-")]),
             ),
-            Rule::Condition(_) | Rule::Closed(Closed::NotReady) => format!("to see why, run {}", repair_command(name)),
-            Rule::Closed(Closed::Deleting) => "add a node".to_owned(),
+            Rule::Condition(_) | Rule::Closed(Closed::NotReady) => run("to see why", repair_command(name)),
+            Rule::Closed(Closed::Deleting) => say("add a node"),
             Rule::Closed(Closed::Cordoned) => {
                 let line: String = match node.annotations.contains_key(CORDONED) {
                     true => commands::restore(name),
                     false => commands::uncordon(name),
                 };
-                format!("if the work on {name} is done, run '{line}'")
+                run(format!("if the work on {name} is done"), line)
             }
         }
     }

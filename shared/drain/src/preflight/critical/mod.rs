@@ -6,7 +6,8 @@ mod tests;
 use std::collections::BTreeSet;
 
 use upkeep::{
-    report::{Finding, Severity},
+    finding::{Finding, Severity},
+    hint::{Hints, run, say},
     ui::command,
 };
 
@@ -79,7 +80,13 @@ fn warning(
     finding(id, Severity::Warning, &found, evidence, hint)
 }
 
-fn finding(id: &'static str, severity: Severity, pods: &[&Pod], evidence: String, hint: &str) -> Option<Finding> {
+fn finding(
+    id: &'static str,
+    severity: Severity,
+    pods: &[&Pod],
+    evidence: String,
+    hint: impl Into<Hints>,
+) -> Option<Finding> {
     (!pods.is_empty()).then(|| {
         Finding::new(id, severity, evidence)
             .about(pods.iter().map(|p| p.reference()))
@@ -121,11 +128,11 @@ fn finalizers(planned: &[&Pod]) -> Option<Finding> {
         count => (format!("{count} pods have"), "they stay"),
     };
     let evidence = format!("{pods} {}{more}", with_removers(&names));
-    let hint = format!(
-        "{they} Terminating until the finalizers are removed; '{}' shows who should remove them",
-        command("kubectl finalize pod", [])
-    );
-    finding("pod-finalizers", Severity::Warning, &held, evidence, &hint)
+    let hint: Hints = say(format!("{they} Terminating until the finalizers are removed")).and(run(
+        "to see who should remove them",
+        command("kubectl finalize pod", []),
+    ));
+    finding("pod-finalizers", Severity::Warning, &held, evidence, hint)
 }
 
 /// Whether the pod tolerates the cordon and its controller re-creates it at once.

@@ -8,8 +8,10 @@ mod tests;
 
 use k8s_openapi::jiff::Timestamp;
 use upkeep::{
+    finding::{Finding, Severity},
+    hint::{Hints, run, say},
     node::{self, Doubt, Kubelet, LEASE_HELD, is_cut_off, too_many},
-    report::{Finding, Seen, Severity},
+    report::Seen,
     ui::plural,
 };
 
@@ -209,7 +211,7 @@ fn reporting(facts: &Facts, node: &Node, forbids: bool) -> Finding {
 
 const CONFIRM: &str = "if its machine is definitely powered off, re-run with --powered-off";
 
-fn refusal(id: &'static str, node: &Node, evidence: String, hint: impl Into<String>) -> Finding {
+fn refusal(id: &'static str, node: &Node, evidence: String, hint: impl Into<Hints>) -> Finding {
     Finding::refusal(id, evidence).about([node.reference()]).hint(hint)
 }
 
@@ -228,7 +230,7 @@ fn just_reported(node: &Node, ago: i64) -> Finding {
 fn not_to_be_removed(node: &Node) -> Finding {
     let name = &node.name;
     let evidence = format!("node/{name} is unreachable: deleting it would force-delete pods that may still run there");
-    let hint: String = format!("{CONFIRM}; if it is on, {} says why", upkeep::ssh::repair_command(name));
+    let hint: Hints = say(CONFIRM).and(run("if it is on, to see why", upkeep::ssh::repair_command(name)));
     refusal("node-silent", node, evidence, hint)
 }
 
@@ -260,11 +262,8 @@ fn left_over(node: &Node) -> Finding {
         "an interrupted evacuation left node/{name} tainted as out of service: all its pods would be evicted when the node \
          comes back"
     );
-    let hint = format!(
-        "undo it with '{}'; or, if the machine is still powered off, re-run with \
-         --powered-off to continue",
-        commands::restore(name)
-    );
+    let hint = run("to undo it", commands::restore(name))
+        .and("or, if the machine is still powered off, re-run with --powered-off to continue");
     refusal("fence-unfinished", node, evidence, hint)
 }
 

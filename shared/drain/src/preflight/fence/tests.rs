@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
-use upkeep::report::{Seen, Severity};
+use upkeep::{finding::Severity, report::Seen};
 
 use super::*;
 use crate::{

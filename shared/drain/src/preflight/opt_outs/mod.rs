@@ -7,11 +7,7 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::{
-    args::parse_duration,
-    report::{Finding, ObjRef},
-    ui::plural,
-};
+use upkeep::{args::parse_duration, finding::Finding, report::ObjRef, ui::plural};
 
 use crate::facts::{Node, Pod};
 

@@ -5,10 +5,7 @@ mod tests;
 
 use k8s_openapi::jiff::Timestamp;
 use serde_json::Value;
-use upkeep::{
-    report::{Finding, ObjRef},
-    ui::plural,
-};
+use upkeep::{finding::Finding, report::ObjRef, ui::plural};
 
 use crate::facts::{Facts, Node, Ready};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::json;
-use upkeep::report::{Seen, Severity};
+use upkeep::{finding::Severity, report::Seen};
 
 use super::*;
 use crate::{
@@ -71,7 +71,7 @@ fn what_a_node_says_about_its_owners() {
         assert!(
             found
                 .iter()
-                .all(|f| f.severity == Severity::Warning && f.hint.is_some())
+                .all(|f| f.severity == Severity::Warning && !f.hints.is_empty())
         );
     }
 }

@@ -1,6 +1,6 @@
 //! `--delete` of nodes that run etcd. A Ready node does not prove a healthy member, so no known member is deleted.
 
-use upkeep::{installer::Bundle, report::Finding, ui::command};
+use upkeep::{finding::Finding, hint::run, installer::Bundle, ui::command};
 
 use super::is_control_plane;
 use crate::facts::{Facts, Node, Pod, Ready};
@@ -39,14 +39,17 @@ pub fn member(facts: &Facts, node: &Node) -> Option<Finding> {
         command("kubectl evacuate", [name]),
         command("kubectl delete node", [name]),
     );
-    let check = format!(
-        "check with '{}' that the other members keep the quorum",
-        command("kubectl etcd-status", [])
+    let check = run(
+        "check that the other members keep the quorum",
+        command("kubectl etcd-status", []),
     );
     if has_role(node) {
         let evidence =
             format!("node/{name} runs an etcd member: k3s and RKE2 remove it with the Node, which can lose the quorum");
-        let hint = format!("for one node at a time: {check}, run '{evacuate}', then '{delete}'");
+        let hint = check
+            .prefixed("for one node at a time")
+            .and(run("then", evacuate))
+            .and(run("then", delete));
         return Some(
             Finding::refusal("etcd-member", evidence)
                 .about([node.reference()])
@@ -57,11 +60,11 @@ pub fn member(facts: &Facts, node: &Node) -> Option<Finding> {
     let evidence =
         format!("node/{name} runs an etcd member, which would still count towards quorum after the node is deleted");
     let hint = match has_label(pod, "tier", "control-plane") {
-        true => format!(
-            "to remove its member too, and reset its machine by SSH, run '{}'",
-            command("kubectl evacuate", [name, "--reset"])
+        true => run(
+            "to remove its member too, and reset its machine by SSH",
+            command("kubectl evacuate", [name, "--reset"]),
         ),
-        false => format!("{check}, then remove the node with the tools of your distribution"),
+        false => check.and("then remove the node with the tools of your distribution"),
     };
     Some(
         Finding::refusal("etcd-member", evidence)

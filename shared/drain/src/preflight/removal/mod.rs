@@ -6,8 +6,12 @@ mod tests;
 
 use std::collections::BTreeSet;
 
-use upkeep::installer::Bundle;
-use upkeep::report::{Finding, ObjRef, Seen};
+use upkeep::{
+    finding::Finding,
+    hint::on_node,
+    installer::Bundle,
+    report::{ObjRef, Seen},
+};
 
 use super::capacity::selects;
 use crate::facts::{Facts, Node, Pod, Ready, Volume};
@@ -182,6 +186,6 @@ fn alive(node: &Node) -> Option<Finding> {
     );
     let finding = Finding::warning("kubelet-running", evidence).about([node.reference()]);
     let unit: &str = bundled_unit(node).unwrap_or("kubelet");
-    let hint = format!("after the deletion, run 'systemctl disable --now {unit}' on the machine");
+    let hint = on_node(&node.name, format!("systemctl disable --now {unit}")).prefixed("after the deletion");
     (node.ready != Ready::Unknown).then(|| finding.hint(hint))
 }

@@ -1,7 +1,7 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::{Value, json};
-use upkeep::report::Severity;
+use upkeep::finding::Severity;
 
 use super::*;
 use crate::{

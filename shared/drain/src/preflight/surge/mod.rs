@@ -10,7 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use upkeep::{
     client::Feature,
-    report::{Finding, ObjRef, Seen, Severity},
+    finding::{Finding, Severity},
+    report::{ObjRef, Seen},
     ui::plural,
 };
 
@@ -305,7 +306,7 @@ impl Surges {
         };
         let evidence = format!("--surge cannot move {who}: {}", reasons.join("; "));
         let finding = Finding::new("no-surge", severity, evidence).about(pods.iter().map(|p| p.reference()));
-        self.findings.push(Finding { hint, ..finding });
+        self.findings.push(finding.hint(hint.unwrap_or_default()));
     }
 }
 

@@ -8,7 +8,7 @@ use k8s_openapi::api::{
     policy::v1::PodDisruptionBudget,
 };
 use serde_json::{Value, json};
-use upkeep::report::{Seen, Severity};
+use upkeep::{finding::Severity, report::Seen};
 
 use super::*;
 use crate::{

@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use upkeep::hint::{Hints, as_root, run, say};
+
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         platform::{direct, without_etcd, without_pods},
     },
     Context,
@@ -27,11 +29,7 @@ pub fn denied(context: &Context<'_>, findings: &mut Vec<Finding>) {
             Layout::K3s => error.reason.trim_start_matches(NO_PODS),
             _ => &error.reason,
         };
-        let finding = Finding::new("W1", Level::Warn, reason);
-        findings.push(match error.hint.as_str() {
-            "" => finding,
-            hint => finding.hint(hint),
-        });
+        findings.push(Finding::warning("W1", reason).hint(error.hint.as_str()));
     }
     let forbidden = context.facts.samples.iter().filter_map(|sample| match sample.fault() {
         Some(Fault::Forbidden(text)) => Some(text),
@@ -39,8 +37,8 @@ pub fn denied(context: &Context<'_>, findings: &mut Vec<Finding>) {
     });
     // One for all pods: only the pod name differs.
     if let Some(text) = forbidden.collect::<BTreeSet<_>>().first() {
-        let hint = format!("{ROLE}, or query the members directly: {}", direct([]));
-        findings.push(Finding::new("W1", Level::Warn, text.as_str()).hint(hint));
+        let hint = run(format!("{ROLE}, or query the members directly"), direct([]));
+        findings.push(Finding::warning("W1", text.as_str()).hint(hint));
     }
 }
 
@@ -49,7 +47,7 @@ pub fn endpoints(context: &Context<'_>, findings: &mut Vec<Finding>) {
     if !context.rows.members.is_empty() {
         return;
     }
-    let mut of: BTreeMap<(&str, String), Vec<&str>> = BTreeMap::new();
+    let mut of: BTreeMap<(Hints, String), Vec<&str>> = BTreeMap::new();
     for sample in context.facts.samples.iter().filter(|sample| sample.via == Via::Flag) {
         if let Some((fault, hint)) = sample.fault().and_then(|fault| Some((fault, advice(sample, fault)?))) {
             of.entry((hint, fault.to_string())).or_default().push(&sample.address);
@@ -57,35 +55,36 @@ pub fn endpoints(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
     for ((hint, fault), addresses) in of {
         let evidence = format!("cannot query {}: {fault}", addresses.join(", "));
-        findings.push(Finding::new("W1", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("W1", evidence).hint(hint));
     }
 }
 
 /// What to do about an endpoint. C1 and O1 cover certificates.
-fn advice(sample: &Sample, fault: &Fault) -> Option<&'static str> {
+fn advice(sample: &Sample, fault: &Fault) -> Option<Hints> {
     if *fault == Fault::Other(Login::REJECTED.to_owned()) {
-        return Some("check the user and the password");
+        return Some(say("check the user and the password"));
     }
     if fault.is_auth() {
-        return Some("etcd authentication is enabled: add --etcd-user");
+        return Some(say("etcd authentication is enabled: add --etcd-user"));
     }
     if sample.metrics().is_some() {
-        return Some("this is the metrics port: use the client port, usually 2379");
+        return Some(say("this is the metrics port: use the client port, usually 2379"));
     }
     match fault {
         Fault::Certificate(_) | Fault::ClientCertificate(_) => None,
-        _ if sample.address.ends_with(":2380") => {
-            Some("port 2380 is for the other members: use the client port, usually 2379")
-        }
-        Fault::NotEtcd(what) if what == PROXY => {
-            Some("set --endpoints to a member: the --endpoints of the proxy name them")
-        }
-        Fault::TlsMismatch => Some("use http:// instead of https://"),
-        Fault::ConnectionRefused => {
-            Some("check the address; on the control plane node, 'crictl ps -a --name etcd' shows whether etcd runs")
-        }
-        Fault::Timeout | Fault::NoSuchHost => Some("check the address and the network"),
-        _ => Some("check the address; if etcd uses TLS, begin it with https://"),
+        _ if sample.address.ends_with(":2380") => Some(say(
+            "port 2380 is for the other members: use the client port, usually 2379",
+        )),
+        Fault::NotEtcd(what) if what == PROXY => Some(say(
+            "set --endpoints to a member: the --endpoints of the proxy name them",
+        )),
+        Fault::TlsMismatch => Some(say("use http:// instead of https://")),
+        Fault::ConnectionRefused => Some(say("check the address").and(as_root(
+            "to see whether etcd runs, on the control plane node",
+            "crictl ps -a --name etcd",
+        ))),
+        Fault::Timeout | Fault::NoSuchHost => Some(say("check the address and the network")),
+        _ => Some(say("check the address; if etcd uses TLS, begin it with https://")),
     }
 }
 
@@ -93,7 +92,7 @@ fn advice(sample: &Sample, fault: &Fault) -> Option<&'static str> {
 pub fn unseen(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let unseen = names(context.rows.voters().filter(|row| row.is_unseen()));
     let has_step = findings.iter().any(|finding| {
-        finding.id.starts_with(['W', 'O', 'C']) && finding.level > Level::Info && finding.hint.is_some()
+        finding.id.starts_with(['W', 'O', 'C']) && finding.severity > Severity::Info && !finding.hints.is_empty()
     });
     if has_step || context.facts.lacks_etcd() || (unseen.is_empty() && context.verdict != Verdict::Unknown) {
         return;
@@ -112,7 +111,7 @@ pub fn unseen(context: &Context<'_>, findings: &mut Vec<Finding>) {
     findings.push(
         Finding::new(
             "W1",
-            Level::Warn,
+            Severity::Warning,
             format!("cannot query {who}: this does not show a failure of etcd"),
         )
         .hint(hint),
@@ -123,14 +122,14 @@ pub fn unseen(context: &Context<'_>, findings: &mut Vec<Finding>) {
 pub fn no_pods(context: &Context<'_>, findings: &mut Vec<Finding>) {
     if context.facts.lacks_etcd() {
         let (what, hint) = without_etcd();
-        return findings.push(Finding::new("W2", Level::Info, what).hint(hint));
+        return findings.push(Finding::info("W2", what).hint(hint));
     }
     let kubernetes = context.facts.kubernetes.as_ref();
     if let Some(kubernetes) =
         kubernetes.filter(|kubernetes| kubernetes.pods.is_empty() && context.rows.members.is_empty())
     {
         let (what, hint) = without_pods(kubernetes);
-        findings.push(Finding::new("W2", Level::Warn, what).hint(hint));
+        findings.push(Finding::warning("W2", what).hint(hint));
     }
 }
 
@@ -143,7 +142,7 @@ pub fn overrides(context: &Context<'_>, findings: &mut Vec<Finding>) {
     {
         let list = urls.iter().map(String::as_str).collect::<Vec<_>>().join(",");
         let evidence = format!("the API servers store some resources in a second etcd, which was not checked: {list}");
-        let hint = format!("check it too: {}", direct(urls.iter().map(String::as_str)));
-        findings.push(Finding::new("W3", Level::Info, evidence).hint(hint));
+        let hint = run("check it too", direct(urls.iter().map(String::as_str)));
+        findings.push(Finding::info("W3", evidence).hint(hint));
     }
 }

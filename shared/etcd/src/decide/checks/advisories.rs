@@ -1,10 +1,6 @@
 //! V2: known bugs of the versions that run.
 
-use super::{
-    super::finding::{Finding, Level},
-    Context,
-    versions::by_version,
-};
+use super::{super::finding::Finding, Context, versions::by_version};
 use crate::{
     Version,
     advisories::{self, Advisory, Precondition},
@@ -30,7 +26,7 @@ pub fn known(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 advisory.problem
             );
             let hint = format!("upgrade to {fixed} or later; see {}", advisory.link);
-            findings.push(Finding::new("V2", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::warning("V2", evidence).hint(hint));
         }
         let Some(fixed) = others.iter().map(|(_, fixed)| *fixed).max() else {
             continue;
@@ -41,7 +37,7 @@ pub fn known(context: &Context<'_>, findings: &mut Vec<Finding>) {
             bugs.push(format!("and {more} more"));
         }
         let evidence = format!("{version} on {names} has known bugs: {}", bugs.join("; "));
-        findings.push(Finding::new("V2", Level::Info, evidence).hint(format!("upgrade to {fixed} or later")));
+        findings.push(Finding::info("V2", evidence).hint(format!("upgrade to {fixed} or later")));
     }
 }
 
@@ -56,7 +52,7 @@ pub fn hidden_learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "upgrade etcd and add it again, after you remove it",
             &["remove", &id.to_string()],
         );
-        findings.push(Finding::new("V2", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("V2", evidence).hint(hint));
     }
 }
 
@@ -81,8 +77,7 @@ pub fn zombies(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 "{name} ({id}) is in the member list, but the leader does not know it: an upgrade has brought back a removed member"
             );
             findings.push(
-                Finding::new("V2", Level::Warn, evidence)
-                    .hint(context.change("remove it again", &["remove", &id.to_string()])),
+                Finding::warning("V2", evidence).hint(context.change("remove it again", &["remove", &id.to_string()])),
             );
         }
     }

@@ -3,11 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{Timestamp, tz::TimeZone};
-use upkeep::tls::{Shown, Why};
+use upkeep::{
+    hint::{Hints, say},
+    tls::{Shown, Why},
+};
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::{Row, address},
     },
     Context,
@@ -25,21 +28,22 @@ pub fn rejected(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let Some(Fault::Certificate(refused)) = sample.fault() else {
             continue;
         };
-        let hint: &str = match refused.why {
+        let hint: Hints = match refused.why {
             // The CA is that of the node.
-            Why::UnknownAuthority if !context.facts.machines.is_empty() => &context.issue(false),
+            Why::UnknownAuthority if !context.facts.machines.is_empty() => context.issue(false),
             Why::UnknownAuthority if context.facts.credentials.authorities.is_empty() => {
-                "add --cacert with the CA of etcd, for kubeadm /etc/kubernetes/pki/etcd/ca.crt"
+                "add --cacert with the CA of etcd, for kubeadm /etc/kubernetes/pki/etcd/ca.crt".into()
             }
             Why::UnknownAuthority => {
                 "check that --cacert is the CA of this etcd; if it is, another CA signed the certificate of this member"
+                    .into()
             }
-            Why::Expired => &context.issue(true),
-            Why::NotYetValid => CLOCKS,
-            _ => &context.issue(true),
+            Why::Expired => context.issue(true),
+            Why::NotYetValid => say(CLOCKS),
+            _ => context.issue(true),
         };
         let evidence = format!("endpoint {}: {refused}", sample.address);
-        findings.push(Finding::new("C1", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("C1", evidence).hint(hint));
     }
 }
 
@@ -50,10 +54,10 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let left = certificate.not_after - now;
         // Certificates that live for hours are renewed all the time.
         let life = certificate.not_after.saturating_sub(certificate.not_before);
-        let level = match left {
+        let severity = match left {
             ..0 => continue,
-            left if left < (7 * DAY).min(life / 10) => Level::Crit,
-            left if left < (30 * DAY).min(life / 3) => Level::Warn,
+            left if left < (7 * DAY).min(life / 10) => Severity::Critical,
+            left if left < (30 * DAY).min(life / 3) => Severity::Warning,
             _ => continue,
         };
         let evidence = format!(
@@ -62,7 +66,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
             days(left),
             date(certificate.not_after)
         );
-        findings.push(Finding::new("C2", level, evidence).hint(context.issue(false)));
+        findings.push(Finding::new("C2", severity, evidence).hint(context.issue(false)));
     }
     for authority in &context.facts.credentials.authorities {
         let left = authority.not_after - now;
@@ -73,7 +77,7 @@ pub fn dates(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 days(left),
                 date(authority.not_after)
             );
-            findings.push(Finding::new("C2", Level::Info, evidence).hint("plan the rotation of the CA"));
+            findings.push(Finding::info("C2", evidence).hint("plan the rotation of the CA"));
         }
     }
 }
@@ -104,7 +108,7 @@ pub fn names(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 certificate.names.join(", ")
             }
         );
-        findings.push(Finding::new("C3", Level::Warn, evidence).hint(context.issue(true)));
+        findings.push(Finding::warning("C3", evidence).hint(context.issue(true)));
     }
 }
 
@@ -131,7 +135,7 @@ pub fn copies(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 .first()
                 .map_or("-", |(_, certificate)| certificate.subject.as_str())
         );
-        findings.push(Finding::new("C4", Level::Warn, evidence).hint(context.issue(false)));
+        findings.push(Finding::warning("C4", evidence).hint(context.issue(false)));
     }
 }
 

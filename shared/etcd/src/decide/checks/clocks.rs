@@ -4,10 +4,7 @@ use std::time::Duration;
 
 use upkeep::ui::human_duration;
 
-use super::{
-    super::finding::{Finding, Level},
-    Context,
-};
+use super::{super::finding::Finding, Context};
 
 /// etcd reports larger differences in its log, in milliseconds.
 const REPORTED: i64 = 1_000;
@@ -33,7 +30,7 @@ pub fn difference(context: &Context<'_>, findings: &mut Vec<Finding>) {
         human_duration(Duration::from_secs(seconds))
     );
     let hint = "etcd works, but new certificates can be invalid: synchronise the clocks, for example with chrony";
-    findings.push(Finding::new("T2", Level::Info, evidence).hint(hint));
+    findings.push(Finding::info("T2", evidence).hint(hint));
 }
 
 #[cfg(test)]

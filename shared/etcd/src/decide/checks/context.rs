@@ -2,7 +2,7 @@
 
 use super::super::{
     clusters::Cluster,
-    finding::Level,
+    finding::Severity,
     rows::{Row, Rows, host},
     verdict::Verdict,
 };
@@ -136,10 +136,10 @@ impl<'a> Context<'a> {
     }
 
     /// How urgent it is to start a member again.
-    pub fn level_of_stopped(&self) -> Level {
+    pub fn severity_of_stopped(&self) -> Severity {
         match self.verdict {
-            Verdict::Ok | Verdict::AtRisk | Verdict::ReadOnly => Level::Warn,
-            Verdict::Split | Verdict::Lost | Verdict::Unknown => Level::Crit,
+            Verdict::Ok | Verdict::AtRisk | Verdict::ReadOnly => Severity::Warning,
+            Verdict::Split | Verdict::Lost | Verdict::Unknown => Severity::Critical,
         }
     }
 
@@ -203,7 +203,7 @@ mod tests {
         three.stop(3);
         let reset = Local { pod: None, ..local(3) };
         three.facts.machines = vec![machine(3, Ok(reset))];
-        let hint = three.findings("M3").pop().and_then(|found| found.hint);
+        let hint = three.findings("M3").pop().map(|found| found.hints.to_string());
         assert!(hint.is_some_and(|hint| hint.ends_with("'kubectl etcd-status remove 3'")));
     }
 }

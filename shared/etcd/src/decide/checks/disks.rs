@@ -1,10 +1,13 @@
 //! D6 and D7 by SSH: the disks of etcd, and files that nobody uses any more. M12 and L1 also use the disks.
 
-use upkeep::ui::human_bytes as bytes;
+use upkeep::{
+    hint::{Hints, on_node},
+    ui::human_bytes as bytes,
+};
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::{State, is_plain},
     },
     Context,
@@ -36,11 +39,11 @@ pub fn space(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for (machine, local) in context.read().filter(|(_, local)| local.has_member()) {
         let database = local.folders.get(&local.snap()).and_then(|snap| snap.entries.get("db"));
         for (folder, disk) in disks(local) {
-            let level = match disk.free {
-                ..WAL_FILE => Level::Crit,
+            let severity = match disk.free {
+                ..WAL_FILE => Severity::Critical,
                 // A defragmentation and a snapshot each write a copy of the database. The kubelet evicts pods below 10 %.
                 free if free < disk.size / 10 || database.is_some_and(|size| free < size.saturating_mul(2)) => {
-                    Level::Warn
+                    Severity::Warning
                 }
                 _ => continue,
             };
@@ -51,7 +54,7 @@ pub fn space(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 bytes(disk.size)
             );
             let hint = "free space on this disk: etcd ends if it cannot create its next WAL file (64 MB)";
-            findings.push(Finding::new("D6", level, evidence).hint(hint));
+            findings.push(Finding::new("D6", severity, evidence).hint(hint));
         }
     }
 }
@@ -77,18 +80,17 @@ pub fn leftovers(context: &Context<'_>, findings: &mut Vec<Finding>) {
             bytes(total)
         );
         let hint = "restart etcd on this node: when it starts, it deletes its temporary files; you can delete *.broken";
-        findings.push(Finding::new("D7", Level::Info, evidence).hint(hint));
+        findings.push(Finding::info("D7", evidence).hint(hint));
     }
 }
 
 /// How to find data that seem to be lost, because their disk is not mounted.
-pub fn mount(machine: &Machine, local: &Local) -> String {
+pub fn mount(machine: &Machine, local: &Local) -> Hints {
     let folder = Some(local.data()).filter(|folder| is_plain(folder));
     let folder = folder.map_or_else(String::new, |folder| format!(" -T {folder}"));
-    format!(
-        "on node {}, as root: 'findmnt{folder}' shows the disk of the data directory; if it is the wrong one, run 'mount -a'",
-        machine.node
-    )
+    on_node(&machine.node, format!("findmnt{folder}"))
+        .prefixed("to see the disk of the data directory")
+        .and(on_node(&machine.node, "mount -a").prefixed("if it is the wrong one"))
 }
 
 /// Adds the disk to the reason why etcd does not run, and to the hint: the next start would create new data in an empty
@@ -97,8 +99,8 @@ pub fn with_disk(
     context: &Context<'_>,
     machine: &Machine,
     local: &Local,
-    (reason, hint): (String, String),
-) -> (String, String) {
+    (reason, hint): (String, Hints),
+) -> (String, Hints) {
     let member = context.member_on(machine);
     let is_new = member.is_some_and(|row| row.state == State::Unstarted);
     if is_new || !local.has_empty_data() {
@@ -106,7 +108,7 @@ pub fn with_disk(
     }
     (
         format!("{reason}; its data directory is empty: its disk may not be mounted"),
-        format!("{}; then {hint}", mount(machine, local)),
+        mount(machine, local).then(hint),
     )
 }
 
@@ -142,7 +144,7 @@ mod tests {
     const MB: u64 = 1_000_000;
 
     /// What a check finds on a node with these disks for data and WAL, and these files beside the database.
-    fn found(id: &str, disks: [(&str, u64, u64); 2], files: &[(&str, u64)]) -> Vec<(Level, String)> {
+    fn found(id: &str, disks: [(&str, u64, u64); 2], files: &[(&str, u64)]) -> Vec<(Severity, String)> {
         let mut local = local(1);
         let names = ["/var/lib/etcd", "/var/lib/etcd/member/wal"];
         for (name, (device, size, free)) in names.into_iter().zip(disks) {
@@ -163,7 +165,7 @@ mod tests {
         let mut three = Three::default();
         three.facts.machines = vec![machine(1, Ok(local))];
         let found = three.findings(id).into_iter();
-        found.map(|one| (one.level, one.evidence)).collect()
+        found.map(|one| (one.severity, one.evidence)).collect()
     }
 
     #[test]
@@ -171,9 +173,9 @@ mod tests {
         let one = |free: u64, database: u64| found("D6", [("a", 10_000, free); 2], &[("db", database)]);
         assert!(one(5_000, 100).is_empty());
         let text = "/var/lib/etcd on node cp1 has 900 MB of free space, of 10 GB";
-        assert_eq!(one(900, 100), [(Level::Warn, text.to_owned())]);
-        assert_eq!(one(5_000, 3_000)[0].0, Level::Warn);
-        assert_eq!(one(63, 100)[0].0, Level::Crit);
+        assert_eq!(one(900, 100), [(Severity::Warning, text.to_owned())]);
+        assert_eq!(one(5_000, 3_000)[0].0, Severity::Warning);
+        assert_eq!(one(63, 100)[0].0, Severity::Critical);
         let wal = found("D6", [("a", 1_000, 900), ("b", 1_000, 10)], &[]);
         assert!(wal[0].1.starts_with("/var/lib/etcd/member/wal on node cp1"), "{wal:?}");
         assert_eq!(wal.len(), 1);
@@ -217,7 +219,7 @@ mod tests {
             ("1.snap.broken", 1),
         ];
         let text = "3 temporary or broken files in /var/lib/etcd/member/snap on node cp1 use 121 MB";
-        assert_eq!(found("D7", disks, &files), [(Level::Info, text.to_owned())]);
+        assert_eq!(found("D7", disks, &files), [(Severity::Info, text.to_owned())]);
         assert!(found("D7", disks, &files[..2]).is_empty());
     }
 }

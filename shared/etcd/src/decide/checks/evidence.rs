@@ -4,10 +4,7 @@ use std::collections::BTreeSet;
 
 use upkeep::ui::list;
 
-use super::{
-    super::finding::{Finding, Level},
-    Context,
-};
+use super::{super::finding::Finding, Context};
 use crate::facts::{Local, MAX_NODES, Machine};
 
 /// There are more nodes than SSH connects to.
@@ -20,11 +17,12 @@ pub fn unread(context: &Context<'_>, findings: &mut Vec<Finding>) {
         "SSH did not connect to {}: without --ssh-host, it connects to at most {MAX_NODES} nodes",
         list(nodes, 5)
     );
-    let finding = Finding::new("W4", Level::Info, evidence);
-    findings.push(Finding {
-        nodes: nodes.clone(),
-        ..finding.hint("name the nodes that run etcd with --ssh-host=NODE=ADDRESS")
-    });
+    let finding = Finding::info("W4", evidence);
+    findings.push(
+        finding
+            .about_nodes(nodes)
+            .hint("name the nodes that run etcd with --ssh-host=NODE=ADDRESS"),
+    );
 }
 
 /// One node answered for all members. Its root user can forge each of these answers.
@@ -43,12 +41,13 @@ pub fn one_node(context: &Context<'_>, findings: &mut Vec<Finding>) {
             machine.node
         );
         let hint = "to confirm it, connect to the other control plane nodes as well: --ssh-host=NODE=ADDRESS";
-        findings.push(Finding::new("W4", Level::Info, evidence).hint(hint));
+        findings.push(Finding::info("W4", evidence).hint(hint));
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use super::super::super::finding::Severity;
     use super::*;
     use crate::decide::checks::tests::{
         nodes::{local, machine},
@@ -61,13 +60,13 @@ mod tests {
         three.facts.unread = (17..=23).map(|n| format!("cp{n}")).collect();
         let names = three.facts.unread.clone();
         let found = three.findings("W4");
-        assert_eq!((found.len(), found[0].level), (1, Level::Info));
+        assert_eq!((found.len(), found[0].severity), (1, Severity::Info));
         assert_eq!(
             found[0].evidence,
             "SSH did not connect to cp17, cp18, cp19, cp20, cp21 and 2 more: without --ssh-host, it connects to at most \
              16 nodes"
         );
-        assert_eq!(found[0].nodes, names);
+        assert_eq!(Vec::from_iter(found[0].nodes()), names);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::Finding,
         rows::{Row, address},
     },
     Context,
@@ -51,7 +51,7 @@ pub fn dangerous(context: &Context<'_>, findings: &mut Vec<Finding>) {
         ];
         for (_, flag) in dangerous.into_iter().filter(|(is_set, _)| *is_set) {
             let hint = format!("remove the flag from {} of {name}", context.settings("the manifest"));
-            findings.push(Finding::new("F1", Level::Crit, format!("{name} runs with {flag}")).hint(hint));
+            findings.push(Finding::critical("F1", format!("{name} runs with {flag}")).hint(hint));
         }
     }
     let rows = context.rows.members.iter();
@@ -60,7 +60,7 @@ pub fn dangerous(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "the quota of {} is above 8 GiB, the recommended maximum",
             row.member.title()
         );
-        findings.push(Finding::new("F1", Level::Info, evidence));
+        findings.push(Finding::info("F1", evidence));
     }
 }
 
@@ -91,7 +91,7 @@ pub fn unknown_next(context: &Context<'_>, findings: &mut Vec<Finding>) {
         .collect();
     let evidence = format!("etcd 3.7 does not start with {}", flags.join("; "));
     let hint = "before the upgrade to 3.7, replace them with their new names or with --feature-gates";
-    findings.push(Finding::new("F2", Level::Info, evidence).hint(hint));
+    findings.push(Finding::info("F2", evidence).hint(hint));
 }
 
 /// T1: heartbeat intervals and election timeouts that differ or do not fit.
@@ -110,7 +110,7 @@ pub fn timing(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 names.join(", ")
             );
             let hint = format!("set --election-timeout={} on all members", heartbeat.saturating_mul(10));
-            findings.push(Finding::new("T1", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::warning("T1", evidence).hint(hint));
         }
     }
     if of.len() > 1 {
@@ -120,7 +120,7 @@ pub fn timing(context: &Context<'_>, findings: &mut Vec<Finding>) {
             .collect();
         let evidence = format!("heartbeat interval and election timeout differ: {}", all.join("; "));
         let hint = "set the same --heartbeat-interval and --election-timeout on all members";
-        findings.push(Finding::new("T1", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("T1", evidence).hint(hint));
     }
 }
 
@@ -159,13 +159,14 @@ pub fn bootstrap(context: &Context<'_>, findings: &mut Vec<Finding>) {
             context.settings("its manifest"),
             list.join(",")
         );
-        findings.push(Finding::new("M9", Level::Info, evidence).hint(hint));
+        findings.push(Finding::info("M9", evidence).hint(hint));
     }
 }
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use super::super::super::finding::Severity;
     use super::*;
     use crate::decide::{Verdict, checks::tests::three::Three};
 
@@ -184,10 +185,10 @@ mod tests {
             three.sample(n).vars = Some(Ok(Vars::read(&vars).unwrap()));
         }
         let diagnosis = three.diagnose();
-        let found: Vec<(&str, Level)> = { diagnosis.findings.iter() }
-            .map(|finding| (finding.id, finding.level))
+        let found: Vec<(&str, Severity)> = { diagnosis.findings.iter() }
+            .map(|finding| (finding.id, finding.severity))
             .collect();
-        assert_eq!(found, [("M9", Level::Info)]);
+        assert_eq!(found, [("M9", Severity::Info)]);
         assert!(diagnosis.verdict == Verdict::Ok && !diagnosis.is_bad());
     }
 }

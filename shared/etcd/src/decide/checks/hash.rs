@@ -1,9 +1,8 @@
 //! H1: whether all members store the same data. Database sizes do not show that, and etcd's own check at startup misses differences.
 
-use super::{
-    super::finding::{Finding, Level},
-    Context,
-};
+use upkeep::hint::run;
+
+use super::{super::finding::Finding, Context};
 
 /// H1: checksums of the same revision and compact revision differ, in two rounds.
 pub fn hashes(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -27,15 +26,15 @@ pub fn hashes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             groups.join("; ")
         );
         // Names no members: a member can answer as many, so that its group is the largest.
-        let hint = format!(
-            "before you change anything, save a snapshot of each member: '{}'; then {}",
+        let hint = run(
+            "before you change anything, save a snapshot of each member",
             context.snapshot("MEMBER"),
-            context.change(
-                "remove those with the wrong data, usually the smaller group, and add them again",
-                &["remove", "MEMBER"]
-            )
-        );
-        findings.push(Finding::new("H1", Level::Crit, evidence).hint(hint));
+        )
+        .then(context.change(
+            "remove those with the wrong data, usually the smaller group, and add them again",
+            &["remove", "MEMBER"],
+        ));
+        findings.push(Finding::critical("H1", evidence).hint(hint));
     }
 }
 
@@ -66,7 +65,7 @@ mod tests {
                 .evidence
                 .ends_with("checksum 0000000a on cp1, cp2, cp3; 0000000b on b, c, d, e")
         );
-        let hint = found[0].hint.as_deref().unwrap_or_default();
+        let hint = found[0].hints.to_string();
         assert!(
             hint.starts_with("before you change anything, save a snapshot") && !hint.contains("cp1"),
             "{hint}"

@@ -1,5 +1,7 @@
 //! Hints that fit the installer of etcd, and the program that manages its members.
 
+use upkeep::hint::{Hints, run, say};
+
 use super::Context;
 use crate::{
     decide::{
@@ -15,7 +17,7 @@ const TAKE_SIDES: [&str; 8] = ["Q2", "Q3", "Q4", "Q7", "M1", "M3", "M4", "M11"];
 
 impl Context<'_> {
     /// A hint with the files, commands or kubelet of kubeadm.
-    pub fn for_kubeadm(&self, hint: impl Into<String>) -> String {
+    pub fn for_kubeadm(&self, hint: impl Into<Hints>) -> Hints {
         match self.facts.layout() {
             Layout::Kubeadm => hint.into(),
             other => advice::logs(other),
@@ -23,7 +25,7 @@ impl Context<'_> {
     }
 
     /// A hint that issues certificates with kubeadm.
-    pub fn for_certificates(&self, hint: impl Into<String>) -> String {
+    pub fn for_certificates(&self, hint: impl Into<Hints>) -> Hints {
         match self.facts.layout() {
             Layout::Kubeadm => hint.into(),
             other => advice::certificates(other),
@@ -31,32 +33,32 @@ impl Context<'_> {
     }
 
     /// A hint that changes the member list.
-    pub fn for_members(&self, hint: impl Into<String>) -> String {
+    pub fn for_members(&self, hint: impl Into<Hints>) -> Hints {
         match Owner::of(self.facts, &self.rows.members) {
             None => hint.into(),
-            Some(owner) => format!(
-                "if a member has failed, start it again; {} manages the members: {}",
-                owner.name(),
-                owner.hint(None)
+            Some(owner) => say("if a member has failed, start it again").and(
+                owner
+                    .hint(None)
+                    .prefixed(format!("{} manages the members", owner.name())),
             ),
         }
     }
 
     /// `text`, and the command that resets a node and joins it.
-    pub fn rejoin(&self, text: &str, node: &str) -> String {
+    pub fn rejoin(&self, text: &str, node: &str) -> Hints {
         match self.facts.is_stacked() {
-            true => self.for_members(format!("{text}: '{}'", rejoin_command(node))),
+            true => self.for_members(run(text, rejoin_command(node))),
             false => advice::logs(self.facts.layout()),
         }
     }
 
     /// `text`, and a command that changes the member list.
-    pub fn change(&self, text: &str, words: &[&str]) -> String {
-        self.for_members(format!("{text}: '{}'", own_command(words)))
+    pub fn change(&self, text: &str, words: &[&str]) -> Hints {
+        self.for_members(run(text, own_command(words)))
     }
 
     /// How to get new certificates. `is_broken`: they have expired, or lack the names of their node.
-    pub fn issue(&self, is_broken: bool) -> String {
+    pub fn issue(&self, is_broken: bool) -> Hints {
         self.for_certificates(by_recover(is_broken))
     }
 
@@ -84,13 +86,13 @@ impl Context<'_> {
 }
 
 /// The hint of [`Context::issue`] for certificates of kubeadm.
-pub fn by_recover(is_broken: bool) -> String {
+pub fn by_recover(is_broken: bool) -> Hints {
     let words: &[&str] = if is_broken {
         &["recover"]
     } else {
         &["recover", "--renew-certs"]
     };
-    format!("run '{}'", ssh_command(words))
+    run("", ssh_command(words))
 }
 
 pub fn take_no_sides(context: &Context<'_>, findings: &mut [Finding]) {
@@ -98,7 +100,9 @@ pub fn take_no_sides(context: &Context<'_>, findings: &mut [Finding]) {
     let partial = findings
         .iter_mut()
         .filter(|finding| is_disputed && TAKE_SIDES.contains(&finding.id));
-    for hint in partial.filter_map(|finding| finding.hint.as_mut()) {
-        *hint = "keep its data, and change no member until you know which cluster has the current data: compare their revisions".to_owned();
+    for finding in partial.filter(|finding| !finding.hints.is_empty()) {
+        finding.hints = say(
+            "keep its data, and change no member until you know which cluster has the current data: compare their revisions",
+        );
     }
 }

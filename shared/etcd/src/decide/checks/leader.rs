@@ -2,7 +2,7 @@
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::Row,
     },
     Context,
@@ -40,7 +40,7 @@ pub fn leader(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 "there is no leader, although {} of {voters} voters answer: elections keep failing",
                 without.len()
             );
-            findings.push(Finding::new("Q5", Level::Crit, evidence).hint(MEASURE));
+            findings.push(Finding::critical("Q5", evidence).hint(MEASURE));
         }
         return;
     }
@@ -55,7 +55,7 @@ pub fn leader(context: &Context<'_>, findings: &mut Vec<Finding>) {
     if !without.is_empty() {
         let verb = if without.len() == 1 { "has" } else { "have" };
         let evidence = format!("{} {verb} no leader, but {name} leads in term {term}", names(without));
-        findings.push(Finding::new("Q5", Level::Warn, evidence).hint(MEASURE));
+        findings.push(Finding::warning("Q5", evidence).hint(MEASURE));
     }
     for (row, first, later) in &sampled {
         let other = |status: &Status| status.leader.filter(|id| *id != leader.member.id);
@@ -63,14 +63,18 @@ pub fn leader(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let Some(other) = other(first).filter(|id| other(later) == Some(*id) && *id != row.member.id) else {
             continue;
         };
-        let level = if later.term == term { Level::Crit } else { Level::Warn };
+        let severity = if later.term == term {
+            Severity::Critical
+        } else {
+            Severity::Warning
+        };
         let evidence = format!(
             "{} follows {} in term {}, but {name} leads in term {term}",
             row.member.title(),
             context.title(other),
             later.term
         );
-        findings.push(Finding::new("Q5", level, evidence).hint(MEASURE));
+        findings.push(Finding::new("Q5", severity, evidence).hint(MEASURE));
     }
 }
 
@@ -94,7 +98,7 @@ pub fn terms(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "{name} is in term {term}, but the leader is in term {newest}: when {name} reconnects, it forces an election"
         );
         let hint = format!("check the network between {name} and the other members");
-        findings.push(Finding::new("R3", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("R3", evidence).hint(hint));
     }
 }
 
@@ -117,7 +121,7 @@ pub fn changes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             "once".to_owned()
         };
         let evidence = format!("the leader changed {times} in {seconds:.0} s");
-        findings.push(Finding::new("R4", Level::Warn, evidence).hint(MEASURE));
+        findings.push(Finding::warning("R4", evidence).hint(MEASURE));
         return;
     }
     let now = context.facts.began.as_second() as f64;
@@ -144,6 +148,6 @@ pub fn changes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             Some(window) if window.as_secs_f64() >= LONG => "the leader did not change now",
             _ => MEASURE,
         };
-        findings.push(Finding::new("R4", Level::Info, evidence).hint(hint));
+        findings.push(Finding::info("R4", evidence).hint(hint));
     }
 }

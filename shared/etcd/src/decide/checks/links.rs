@@ -6,10 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::{
-    super::{
-        finding::{Finding, Level},
-        rows::Row,
-    },
+    super::{finding::Finding, rows::Row},
     Context,
     context::Window,
     lists::is_undialled,
@@ -69,7 +66,7 @@ pub fn broken(context: &Context<'_>, findings: &mut Vec<Finding>) {
         return;
     };
     let followers: Vec<&Peer<'_>> = peers.iter().filter(|peer| peer.id() != leader.id()).collect();
-    let mut found = |evidence: String, hint: &str| findings.push(Finding::new("P4", Level::Warn, evidence).hint(hint));
+    let mut found = |evidence: String, hint: &str| findings.push(Finding::warning("P4", evidence).hint(hint));
     let mut is_leader_connected = true;
     for follower in &followers {
         if let Some(evidence) = with_leader(context, leader, follower) {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::{Row, endpoints, host, is_loopback},
     },
     Context,
@@ -47,8 +47,12 @@ pub fn different(context: &Context<'_>, findings: &mut Vec<Finding>) {
             row.member.title(),
             differences.join(" and ")
         );
-        let level = if row.state.works() { Level::Crit } else { Level::Warn };
-        findings.push(Finding::new("M7", level, evidence).hint("compare raft index and term: re-run with -o wide"));
+        let severity = if row.state.works() {
+            Severity::Critical
+        } else {
+            Severity::Warning
+        };
+        findings.push(Finding::new("M7", severity, evidence).hint("compare raft index and term: re-run with -o wide"));
     }
 }
 
@@ -62,7 +66,7 @@ pub fn peer_urls(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let evidence = format!(
                 "no other member can connect to the peer URL {urls} of {name}: after a restart of the others, {name} stays disconnected"
             );
-            findings.push(Finding::new("M10", Level::Warn, evidence).hint(update("correct the URL")));
+            findings.push(Finding::warning("M10", evidence).hint(update("correct the URL")));
         } else if is_elsewhere(row) && context.rows.members.iter().filter(|row| is_elsewhere(row)).count() == 1 {
             // If all members are like that, they have a separate network for peers.
             let evidence = format!(
@@ -70,7 +74,7 @@ pub fn peer_urls(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 row.member.client_urls.join(", ")
             );
             let hint = update("a virtual IP cannot be a peer URL; if it is wrong, correct it");
-            findings.push(Finding::new("M10", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::warning("M10", evidence).hint(hint));
         }
     }
 }
@@ -115,6 +119,6 @@ pub fn load_balancers(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let urls = members.filter_map(|row| row.member.client_urls.first());
         let urls = endpoints(urls.map(String::as_str));
         let hint = format!("use the members themselves: --endpoints={urls}");
-        findings.push(Finding::new("M11", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("M11", evidence).hint(hint));
     }
 }

@@ -1,6 +1,7 @@
 //! L1: why etcd does not run, or does not work, by its log and the state of the kubelet.
 
 use serde::Deserialize;
+use upkeep::hint::{Hints, on_node, say};
 use upkeep_node::health::{Fault, Link, Outlook};
 
 use super::{
@@ -26,6 +27,8 @@ enum Fix {
     Other(&'static str),
     /// The same with the manifest of kubeadm.
     Manifest(&'static str),
+    /// Another process has its port.
+    FindProcess,
 }
 
 /// Parts of messages of etcd, and what they mean.
@@ -76,12 +79,12 @@ static KNOWN: [(&str, &str, Fix); 10] = [
     (
         "address already in use",
         "another process uses its port",
-        Fix::Other("on node NODE, as root: 'ss -ltnp' shows the process"),
+        Fix::FindProcess,
     ),
 ];
 
 /// What is wrong, after the name of the node, and the hint.
-type Reason = (String, String);
+type Reason = (String, Hints);
 
 /// L1: etcd does not run although its manifest exists, or its log explains why it does not work.
 pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -112,7 +115,11 @@ pub fn errors(context: &Context<'_>, findings: &mut Vec<Finding>) {
         };
         if let Some((reason, hint)) = reason {
             let evidence = format!("etcd {verb} on node {}{reason}", machine.node);
-            findings.push(Finding::new("L1", context.level_of_stopped(), evidence).hint(hint));
+            findings.push(
+                Finding::new("L1", context.severity_of_stopped(), evidence)
+                    .about_nodes([&machine.node])
+                    .hint(hint),
+            );
         }
     }
 }
@@ -133,11 +140,7 @@ fn kubelet(machine: &Machine, local: &Local) -> Option<Reason> {
         "failed" | "activating" => ("does not start", "journalctl -u kubelet -n 50"),
         _ => return None,
     };
-    Some((format!(": the kubelet {state}"), on_node(machine, command)))
-}
-
-fn on_node(machine: &Machine, command: &str) -> String {
-    format!("on node {}, as root: '{command}'", machine.node)
+    Some((format!(": the kubelet {state}"), on_node(&machine.node, command)))
 }
 
 /// The latest known error in the log.
@@ -155,10 +158,10 @@ fn known(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<Reas
     })?;
     let replace = || match context.verdict {
         Verdict::Lost if context.answering().next().is_none() => {
-            "keep its data: if too few members have sound ones, recover names the source for a restore".to_owned()
+            "keep its data: if too few members have sound ones, recover names the source for a restore".into()
         }
-        Verdict::Lost => "start the other members first: to replace this one, etcd needs a quorum".to_owned(),
-        Verdict::Split | Verdict::Unknown => "keep its data until the other members are known to be healthy".to_owned(),
+        Verdict::Lost => "start the other members first: to replace this one, etcd needs a quorum".into(),
+        Verdict::Split | Verdict::Unknown => "keep its data until the other members are known to be healthy".into(),
         _ => {
             let id: String = context
                 .member_on(machine)
@@ -171,10 +174,11 @@ fn known(context: &Context<'_>, machine: &Machine, local: &Local) -> Option<Reas
         // Any member can tell another one that it was removed.
         Fix::Join if is_uncertain || context.is_listed(machine) => context.for_kubeadm(COMPARE.to_owned()),
         Fix::Join => context.for_kubeadm(context.change("add it again", &["add", &machine.node])),
-        Fix::Other(hint) => hint.replace("NODE", &machine.node),
+        Fix::Other(hint) => say(hint.replace("NODE", &machine.node)),
+        Fix::FindProcess => on_node(&machine.node, "ss -ltnp").prefixed("to find the process"),
         Fix::Manifest(hint) => context.for_kubeadm(hint.replace("NODE", &machine.node)),
         Fix::Replace => replace(),
-        Fix::MountOrReplace => format!("{}; otherwise {}", mount(machine, local), replace()),
+        Fix::MountOrReplace => mount(machine, local).and(replace().prefixed("otherwise")),
     };
     Some((format!(": {meaning}: {}", short(&text)), hint))
 }
@@ -184,12 +188,12 @@ fn last(machine: &Machine, local: &Local) -> Reason {
     match local.fatal_line() {
         Some(line) => (
             format!(": {}", short(&message(line))),
-            on_node(machine, "tail /var/log/pods/kube-system_etcd-*/etcd/*.log"),
+            on_node(&machine.node, "tail /var/log/pods/kube-system_etcd-*/etcd/*.log"),
         ),
         None => local.control_plane.fault().map(reason_of).unwrap_or_else(|| {
             (
                 format!(", although its manifest is in {MANIFESTS}"),
-                on_node(machine, "journalctl -u kubelet -n 50"),
+                on_node(&machine.node, "journalctl -u kubelet -n 50"),
             )
         }),
     }
@@ -222,7 +226,7 @@ mod tests {
 
     use super::*;
     use crate::decide::{
-        Level,
+        Severity,
         checks::tests::{
             nodes::{folder, local, machine, manifest},
             three::Three,
@@ -237,19 +241,27 @@ mod tests {
         }
     }
 
-    fn found(local: Local) -> Vec<(Level, String, Option<String>)> {
+    fn found(local: Local) -> Vec<(Severity, String, Option<String>)> {
         let mut three = Three::default();
         three.stop(3);
         three.facts.machines = vec![machine(3, Ok(local))];
         let found = three.findings("L1").into_iter();
-        found.map(|one| (one.level, one.evidence, one.hint)).collect()
+        found
+            .map(|one| {
+                (
+                    one.severity,
+                    one.evidence,
+                    Some(one.hints.to_string()).filter(|text| !text.is_empty()),
+                )
+            })
+            .collect()
     }
 
     #[test]
     fn l1_known_errors() {
         let damaged = r#"{"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch","stacktrace":"x"}"#;
         let wanted = (
-            Level::Warn,
+            Severity::Warning,
             "etcd does not run on node cp3: its write-ahead log is damaged: discovery failed: walpb: crc mismatch"
                 .to_owned(),
             Some("replace the member: 'kubectl etcd-status replace 3 cp3'".to_owned()),
@@ -265,8 +277,8 @@ mod tests {
         assert_eq!(
             hint.as_deref(),
             Some(
-                "on node cp3, as root: 'findmnt -T /var/lib/etcd' shows the disk of the data directory; if it is the wrong \
-                 one, run 'mount -a'; otherwise replace the member: 'kubectl etcd-status replace 3 cp3'"
+                "to see the disk of the data directory, on node cp3, as root: 'findmnt -T /var/lib/etcd'; if it is the wrong one, \
+                 on node cp3, as root: 'mount -a'; otherwise, replace the member: 'kubectl etcd-status replace 3 cp3'"
             )
         );
         // A running member that does not work.
@@ -292,7 +304,7 @@ mod tests {
         three.stop(3);
         three.list.remove(Id(3));
         three.facts.machines = vec![machine(3, Ok(crashed(&[removed])))];
-        let hint = three.findings("L1").pop().and_then(|found| found.hint);
+        let hint = three.findings("L1").pop().map(|found| found.hints.to_string());
         assert!(hint.is_some_and(|hint| hint.starts_with("add it again: 'kubectl etcd-status add cp3'")));
     }
 
@@ -332,11 +344,11 @@ mod tests {
         );
         let hint = hint.as_deref().unwrap_or_default();
         assert!(
-            hint.starts_with("on node cp3, as root: 'findmnt -T /var/lib/etcd'"),
+            hint.contains("on node cp3, as root: 'findmnt -T /var/lib/etcd'"),
             "{hint}"
         );
         assert!(
-            hint.ends_with("; then on node cp3, as root: 'systemctl start kubelet'"),
+            hint.ends_with("; then, on node cp3, as root: 'systemctl start kubelet'"),
             "{hint}"
         );
         // A member that never started has no data.

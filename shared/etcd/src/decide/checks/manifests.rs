@@ -1,11 +1,14 @@
 //! M12, M13, and M3 and M4 by SSH: nodes on which the kubelet cannot start etcd, because its manifest is missing.
 
-use upkeep::ui::command;
+use upkeep::{
+    hint::{Hints, on_node, run, say},
+    ui::command,
+};
 use upkeep_node::health::{Fault, Link};
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::Finding,
         rows::{Row, State},
         verdict::Verdict,
     },
@@ -27,7 +30,7 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
         }
         if local.layout().installer().is_some() {
             let is_cause = |fault: &&Fault| fault.link == Link::Etcd && fault.id != "stopped";
-            let reason: (String, String) = match local.control_plane.fault().filter(is_cause) {
+            let reason: (String, Hints) = match local.control_plane.fault().filter(is_cause) {
                 Some(fault) => (format!("node {node}: {}", fault.text()), fault.hint.clone()),
                 None => (
                     format!("etcd does not run on node {node}"),
@@ -35,23 +38,31 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 ),
             };
             let (evidence, hint) = with_disk(context, machine, local, reason);
-            findings.push(Finding::new("L1", context.level_of_stopped(), evidence).hint(hint));
+            findings.push(
+                Finding::new("L1", context.severity_of_stopped(), evidence)
+                    .about_nodes([node])
+                    .hint(hint),
+            );
             continue;
         }
         if let Some(restore) = &local.restore {
             let evidence = format!("etcd does not run on node {node}: a restore has not finished");
-            let hint = format!(
-                "continue it: '{}'",
-                own_command(&["recover", &format!("--from={}", restore.from)])
+            let hint = run(
+                "continue it",
+                own_command(&["recover", &format!("--from={}", restore.from)]),
             );
-            findings.push(Finding::new("M12", context.level_of_stopped(), evidence).hint(hint));
+            findings.push(
+                Finding::new("M12", context.severity_of_stopped(), evidence)
+                    .about_nodes([node])
+                    .hint(hint),
+            );
             continue;
         }
         let files = local.folders.get(MANIFESTS).map(|folder| &folder.entries);
         let (evidence, hint) = match local.manifests.first() {
             _ if files.is_some_and(|files| files.contains_key(STATIC_PODS[0])) => (
                 format!("{MANIFESTS}/etcd.yaml is not a valid manifest"),
-                format!("correct it; on node {node}, as root: 'journalctl -u kubelet -n 50' shows the error"),
+                say("correct it").and(on_node(node, "journalctl -u kubelet -n 50").prefixed("to see the error")),
             ),
             Some(copy) => (
                 format!(
@@ -59,10 +70,10 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
                     copy.folder()
                 ),
                 match copy.is_outdated() {
-                    true => format!(
+                    true => say(format!(
                         "that copy is from before an upgrade: correct its image, and move it back on node {node}"
-                    ),
-                    false => format!("move it back: '{}'", own_command(&["recover"])),
+                    )),
+                    false => run("move it back", own_command(&["recover"])),
                 },
             ),
             None if local.has_data() && local.layout() != Layout::Kubeadm => (
@@ -71,15 +82,18 @@ pub fn missing(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ),
             None if local.has_data() => (
                 "it has no static pod manifest".to_owned(),
-                format!(
-                    "restore {MANIFESTS}/etcd.yaml from a backup, or create it on node {node}, as root: 'kubeadm init phase etcd local'"
-                ),
+                on_node(node, "kubeadm init phase etcd local")
+                    .prefixed(format!("restore {MANIFESTS}/etcd.yaml from a backup, or create it")),
             ),
             None => continue,
         };
         let (evidence, hint) = with_disk(context, machine, local, (evidence, context.for_kubeadm(hint)));
         let evidence = format!("etcd does not run on node {node}: {evidence}");
-        findings.push(Finding::new("M12", context.level_of_stopped(), evidence).hint(hint));
+        findings.push(
+            Finding::new("M12", context.severity_of_stopped(), evidence)
+                .about_nodes([node])
+                .hint(hint),
+        );
     }
 }
 
@@ -91,12 +105,11 @@ pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 "node {} has a second manifest of etcd, {}: the kubelet may run that one, and ignore changes of etcd.yaml",
                 machine.node, copy.path
             );
-            let hint = format!(
-                "while all members work, because etcd restarts; on node {}, as root: '{}'",
-                machine.node,
-                command("mv -n", [copy.path.as_str(), "/etc/kubernetes/"])
-            );
-            findings.push(Finding::new("M13", Level::Warn, evidence).hint(context.for_kubeadm(hint)));
+            let hint = say("while all members work, because etcd restarts").and(on_node(
+                &machine.node,
+                command("mv -n", [copy.path.as_str(), "/etc/kubernetes/"]),
+            ));
+            findings.push(Finding::warning("M13", evidence).hint(context.for_kubeadm(hint)));
         }
     }
 }
@@ -135,7 +148,7 @@ pub fn empty(context: &Context<'_>, findings: &mut Vec<Finding>) {
                         &["remove", &context.id_to_remove(row)],
                     ),
                 };
-                findings.push(Finding::new("M3", Level::Warn, evidence).hint(hint));
+                findings.push(Finding::warning("M3", evidence).hint(hint));
             }
             // With the API server, the other check of M4 compares all nodes.
             None if context.facts.kubernetes.is_none()
@@ -147,7 +160,7 @@ pub fn empty(context: &Context<'_>, findings: &mut Vec<Finding>) {
                     Verdict::Lost => "start the other members first, because a join needs a quorum; then join it again",
                     _ => "join it again",
                 };
-                findings.push(Finding::new("M4", Level::Warn, evidence).hint(context.rejoin(hint, node)));
+                findings.push(Finding::warning("M4", evidence).hint(context.rejoin(hint, node)));
             }
             None => {}
         }
@@ -179,7 +192,7 @@ mod tests {
         three.facts.machines = vec![machine(2, Ok(local))];
         let found = three.findings("M12");
         assert_eq!(found.len(), 1, "{found:?}");
-        found[0].hint.clone().unwrap()
+        found[0].hints.to_string()
     }
 
     #[test]
@@ -203,8 +216,8 @@ mod tests {
             .insert("/var/lib/etcd".to_owned(), folder(&["lost+found"]));
         assert_eq!(
             hint(local.clone()),
-            "on node cp2, as root: 'findmnt -T /var/lib/etcd' shows the disk of the data directory; if it is the wrong one, \
-             run 'mount -a'; then move it back: 'kubectl etcd-status recover'"
+            "to see the disk of the data directory, on node cp2, as root: 'findmnt -T /var/lib/etcd'; if it is the wrong one, \
+             on node cp2, as root: 'mount -a'; then move it back: 'kubectl etcd-status recover'"
         );
         local.folders.insert("/var/lib/etcd".to_owned(), folder(&["member"]));
         assert_eq!(hint(local), hint(moved()));
@@ -214,7 +227,7 @@ mod tests {
     fn m12_a_manifest_that_is_invalid() {
         let mut local = moved();
         local.folders.insert(MANIFESTS.to_owned(), folder(&["etcd.yaml"]));
-        assert!(hint(local).starts_with("correct it; on node cp2"));
+        assert!(hint(local).starts_with("correct it; to see the error, on node cp2"));
     }
 
     #[test]
@@ -244,13 +257,7 @@ mod tests {
                 .evidence
                 .starts_with("node cp3 has neither the data nor the manifest of member cp3")
         );
-        assert!(
-            found[0]
-                .hint
-                .as_ref()
-                .unwrap()
-                .ends_with("'kubectl etcd-status remove 3'")
-        );
+        assert!(found[0].hints.to_string().ends_with("'kubectl etcd-status remove 3'"));
     }
 
     #[test]

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use upkeep::hint::{Hints, say};
+
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::{State, is_loopback, is_plain},
         verdict::Verdict,
     },
@@ -18,16 +20,16 @@ pub fn unstarted(context: &Context<'_>, findings: &mut Vec<Finding>) {
     for row in unstarted.filter(|row| !context.is_elsewhere(row.member.id)) {
         let id = row.member.id;
         let urls = row.member.peer_urls.join(", ");
-        let (level, effect) = match row.member.is_learner {
-            true => (Level::Warn, "etcd accepts no other learner until it starts"),
-            false => (Level::Crit, "it counts as a failed voter"),
+        let (severity, effect) = match row.member.is_learner {
+            true => (Severity::Warning, "etcd accepts no other learner until it starts"),
+            false => (Severity::Critical, "it counts as a failed voter"),
         };
         let evidence = format!("member {id} was added with peer URL {urls}, but never started: {effect}");
         let hint = match context.verdict {
-            Verdict::Lost => "start it: without a quorum, etcd cannot remove it".to_owned(),
+            Verdict::Lost => "start it: without a quorum, etcd cannot remove it".into(),
             _ => context.change("start it, or remove it", &["remove", &id.to_string()]),
         };
-        findings.push(Finding::new("M1", level, evidence).hint(hint));
+        findings.push(Finding::new("M1", severity, evidence).hint(hint));
     }
 }
 
@@ -40,20 +42,20 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
         .filter(|row| row.member.is_learner && row.state != State::Unstarted);
     for row in learners {
         let name = row.member.title();
-        let check = || format!("check the disk and the network of {name}");
-        let (level, evidence, hint) = match (row.state, row.lag) {
+        let check = || say(format!("check the disk and the network of {name}"));
+        let (severity, evidence, hint) = match (row.state, row.lag) {
             (State::Learner, Some(0)) => (
-                Level::Info,
+                Severity::Info,
                 format!("learner {name} has all data"),
                 context.change("promote it", &["promote", &row.member.id.to_string()]),
             ),
             (State::Learner, Some(lag)) => (
-                Level::Warn,
+                Severity::Warning,
                 format!("learner {name} is {lag} raft entries behind the leader"),
                 check(),
             ),
             (State::Learner, None) => (
-                Level::Info,
+                Severity::Info,
                 format!("{name} is a learner"),
                 context.change(
                     "promote it when it has all data",
@@ -61,12 +63,12 @@ pub fn learners(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 ),
             ),
             _ => (
-                Level::Warn,
+                Severity::Warning,
                 format!("learner {name} is {}: {}", row.state.word(), row.reason),
                 check(),
             ),
         };
-        findings.push(Finding::new("M2", level, evidence).hint(hint));
+        findings.push(Finding::new("M2", severity, evidence).hint(hint));
     }
 }
 
@@ -74,42 +76,42 @@ const CLIENT_URL: &str = "set --advertise-client-urls of each member to an addre
 
 /// M5: a name or a URL of several members.
 pub fn duplicates(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let peer_url: &str = &context.change("correct it", &["update", "MEMBER", "https://HOST:2380"]);
-    let mut of: BTreeMap<(&str, String, &str), Vec<String>> = BTreeMap::new();
+    let peer_url: &Hints = &context.change("correct it", &["update", "MEMBER", "https://HOST:2380"]);
+    let mut of: BTreeMap<(&str, String, Hints), Vec<String>> = BTreeMap::new();
     for row in &context.rows.members {
         let member = &row.member;
         let name = member
             .is_started()
-            .then(|| ("name", member.name.clone(), "give each member its own --name"));
+            .then(|| ("name", member.name.clone(), say("give each member its own --name")));
         let client_urls = member.client_urls.iter();
-        let client_urls = client_urls.map(|url| ("client URL", url.to_ascii_lowercase(), CLIENT_URL));
+        let client_urls = client_urls.map(|url| ("client URL", url.to_ascii_lowercase(), say(CLIENT_URL)));
         let peer_urls = member.peer_urls.iter();
-        let peer_urls = peer_urls.map(|url| ("peer URL", url.to_ascii_lowercase(), peer_url));
+        let peer_urls = peer_urls.map(|url| ("peer URL", url.to_ascii_lowercase(), peer_url.clone()));
         for key in name.into_iter().chain(client_urls).chain(peer_urls) {
             of.entry(key).or_default().push(member.id.to_string());
         }
     }
     for ((what, value, hint), ids) in of.into_iter().filter(|(_, ids)| ids.len() > 1) {
         let evidence = format!("several members have the {what} {value}: {}", ids.join(", "));
-        findings.push(Finding::new("M5", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("M5", evidence).hint(hint));
     }
 }
 
 /// M5, too: a URL that works only on the machine of the member.
 pub fn loopback(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let peer_url: &str = &context.change("correct it", &["update", "MEMBER", "https://HOST:2380"]);
+    let peer_url: &Hints = &context.change("correct it", &["update", "MEMBER", "https://HOST:2380"]);
     // Clients can be on the machine of a single member, but no second member can join it.
     let skipped = usize::from(context.rows.members.len() < 2);
     for row in &context.rows.members {
         let all = [
-            ("client URL", &row.member.client_urls, CLIENT_URL),
-            ("peer URL", &row.member.peer_urls, peer_url),
+            ("client URL", &row.member.client_urls, say(CLIENT_URL)),
+            ("peer URL", &row.member.peer_urls, peer_url.clone()),
         ];
         for (what, urls, hint) in all.into_iter().skip(skipped) {
             for url in urls.iter().filter(|url| is_loopback(url)) {
                 let name = row.member.title();
                 let evidence = format!("{name} advertises the {what} {url}, which other machines cannot reach");
-                findings.push(Finding::new("M5", Level::Warn, evidence).hint(hint));
+                findings.push(Finding::warning("M5", evidence).hint(&hint));
             }
         }
     }
@@ -130,7 +132,7 @@ pub fn ports(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 "members connect to each other on port 2380",
                 &["update", &member.id.to_string(), &format!("{base}:2380")],
             );
-            findings.push(Finding::new("M6", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::warning("M6", evidence).hint(hint));
         }
     }
 }
@@ -155,7 +157,7 @@ pub fn not_listed(context: &Context<'_>, findings: &mut Vec<Finding>) {
             evidence += &format!("; it has revision {own}, the members have {theirs}");
         }
         let hint = "clients must not use it; if you removed this member, stop its etcd";
-        findings.push(Finding::new("M11", Level::Crit, evidence).hint(hint));
+        findings.push(Finding::critical("M11", evidence).hint(hint));
     }
 }
 
@@ -193,8 +195,8 @@ mod tests {
         }
         let diagnosis = decide(&three.facts);
         assert_eq!(diagnosis.cluster, Some(Id(8)));
-        let hints = diagnosis.findings.iter().filter_map(|finding| finding.hint.as_deref());
-        let hints: Vec<&str> = hints.filter(|hint| hint.contains("remove 1'")).collect();
+        let hints = diagnosis.findings.iter().map(|finding| finding.hints.to_string());
+        let hints: Vec<String> = hints.filter(|hint| hint.contains("remove 1'")).collect();
         assert!(hints.is_empty(), "{hints:?}");
     }
 
@@ -206,7 +208,7 @@ mod tests {
             three
                 .findings("M6")
                 .pop()
-                .and_then(|found| found.hint)
+                .map(|found| found.hints.to_string())
                 .unwrap_or_default()
         };
         assert!(hint("https://10.0.0.3:2379").ends_with("update 3 https://10.0.0.3:2380'"));

@@ -2,14 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::{tls::Shown, ui::list};
+use upkeep::{hint::Hints, tls::Shown, ui::list};
 
 use super::{
-    super::{
-        advice,
-        finding::{Finding, Level},
-        rows::host,
-    },
+    super::{advice, finding::Finding, rows::host},
     Context,
     certificates::date,
     hints::by_recover,
@@ -89,18 +85,17 @@ pub fn expired(context: &Context<'_>, findings: &mut Vec<Finding>) {
             list(&nodes, 7),
             list(names, LEAVES.len())
         );
-        let hint: String = match issuer {
+        let hint: Hints = match issuer {
             Issuer::Kubeadm => by_recover(has_expired),
             Issuer::OfEtcd => advice::certificates_on(context.facts.layout(), &nodes),
-            Issuer::Site => "renew the files in the flags of the API server with the tool that has issued them".to_owned(),
+            Issuer::Site => "renew the files in the flags of the API server with the tool that has issued them".into(),
             Issuer::Nobody => {
-                "no command replaces a CA: follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/"
-                    .to_owned()
+                "no command replaces a CA: follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/".into()
             }
         };
         let finding: Finding = match has_expired {
-            true => Finding::new("C1", Level::Warn, evidence),
-            false => Finding::new("C2", Level::Warn, evidence),
+            true => Finding::warning("C1", evidence),
+            false => Finding::warning("C2", evidence),
         };
         findings.push(finding.hint(hint));
     }
@@ -128,14 +123,14 @@ pub fn copied(context: &Context<'_>, findings: &mut Vec<Finding>) {
                     "the peer certificate of node {node} was copied from node {}: other members reject it",
                     other.node
                 );
-                Finding::new("C4", Level::Warn, evidence).hint(context.issue(true))
+                Finding::warning("C4", evidence).hint(context.issue(true))
             }
             None => {
                 let evidence = format!(
                     "the peer certificate of node {node} is not valid for {}: other members reject it",
                     wrong.join(", ")
                 );
-                Finding::new("C3", Level::Warn, evidence).hint(context.issue(true))
+                Finding::warning("C3", evidence).hint(context.issue(true))
             }
         });
     }
@@ -169,15 +164,14 @@ pub fn authorities(context: &Context<'_>, findings: &mut Vec<Finding>) {
         names.join(" / ")
     );
     let hint = match most.len() > second.len() {
-        true => context.for_certificates(format!(
-            "on {}, replace ca.crt and ca.key in {FOLDER} by those of {}, then {}",
+        true => context.for_certificates(context.issue(false).prefixed(format!(
+            "on {}, replace ca.crt and ca.key in {FOLDER} by those of {}, then",
             names[1..].join(", "),
-            names[0],
-            context.issue(false)
-        )),
-        false => "find the CA that signed the certificates of the members with the current data".to_owned(),
+            names[0]
+        ))),
+        false => "find the CA that signed the certificates of the members with the current data".into(),
     };
-    findings.push(Finding::new("C5", Level::Warn, evidence).hint(hint));
+    findings.push(Finding::warning("C5", evidence).hint(hint));
 }
 
 #[cfg(all(test, unix))]
@@ -226,7 +220,7 @@ mod tests {
             copied[0].evidence,
             "the peer certificate of node cp3 was copied from node cp1: other members reject it"
         );
-        assert!(copied[0].hint.as_ref().unwrap().contains("etcd-status recover --sudo"));
+        assert!(copied[0].hints.to_string().contains("etcd-status recover --sudo"));
         // Its origin is unknown.
         let wrong = found("C3", "peer.crt", &[&second]);
         assert_eq!(
@@ -246,11 +240,11 @@ mod tests {
         let three = found("C5", "ca.crt", &[&old, &other, &old]);
         assert!(three[0].evidence.ends_with(": cp1, cp3 / cp2"), "{three:?}");
         assert!(
-            three[0].hint.as_ref().unwrap().starts_with("on cp2, replace ca.crt"),
+            three[0].hints.to_string().starts_with("on cp2, replace ca.crt"),
             "{three:?}"
         );
         let two = found("C5", "ca.crt", &[&old, &other]);
-        assert!(two[0].hint.as_ref().unwrap().starts_with("find the CA"), "{two:?}");
+        assert!(two[0].hints.to_string().starts_with("find the CA"), "{two:?}");
         assert_eq!(found("C5", "ca.crt", &[&old, &[]]), []);
     }
 

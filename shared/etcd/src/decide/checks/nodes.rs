@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use upkeep::hint::Hints;
+
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::Finding,
         rows::{Row, State, host},
         verdict::Verdict,
     },
@@ -39,7 +41,7 @@ pub fn without_node(context: &Context<'_>, findings: &mut Vec<Finding>) {
             true => format!("member {} has no etcd pod: its node may be deleted", row.member.id),
             false => format!("no node has the name or an address of member {}", row.member.title()),
         };
-        findings.push(Finding::new("M3", Level::Warn, evidence).hint(remove(context, row)));
+        findings.push(Finding::warning("M3", evidence).hint(remove(context, row)));
     }
 }
 
@@ -52,7 +54,7 @@ pub fn gone(context: &Context<'_>, findings: &mut Vec<Finding>) {
             row.member.title(),
             last.age(context.facts.began)
         );
-        findings.push(Finding::new("M3", Level::Warn, evidence).hint(remove(context, row)));
+        findings.push(Finding::warning("M3", evidence).hint(remove(context, row)));
     }
 }
 
@@ -81,7 +83,7 @@ pub fn is_gone(context: &Context<'_>, row: &Row) -> bool {
 }
 
 /// How to remove a member for good.
-pub fn remove(context: &Context<'_>, row: &Row) -> String {
+pub fn remove(context: &Context<'_>, row: &Row) -> Hints {
     let id = context.id_to_remove(row);
     let text = match context.verdict {
         Verdict::Lost => "start the other members first, because etcd needs a quorum for this",
@@ -123,7 +125,7 @@ pub fn without_member(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 true => context.for_kubeadm(COMPARE.to_owned()),
                 false => context.rejoin("join it again", &node.name),
             };
-            findings.push(Finding::new("M4", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::warning("M4", evidence).hint(hint));
         }
     }
 }
@@ -160,7 +162,7 @@ pub fn probes(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ""
         };
         let hint = format!("{first}change the path of the probe to {path}{file}, on one node at a time");
-        findings.push(Finding::new("F3", Level::Info, evidence).hint(hint));
+        findings.push(Finding::info("F3", evidence).hint(hint));
     }
 }
 
@@ -266,7 +268,7 @@ mod tests {
                 control_planes: Ok(["cp1", "cp4"].map(node).into()),
                 node_names: Ok(BTreeSet::new()),
             });
-            three.findings("M4").pop().and_then(|found| found.hint)
+            three.findings("M4").pop().map(|found| found.hints.to_string())
         };
         assert_eq!(hint(&["cp1", "cp4"]).as_deref(), Some(COMPARE));
         assert!(

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::Row,
     },
     Context,
@@ -66,7 +66,7 @@ struct Operation {
 const STUCK: f64 = 0.512;
 
 /// How slow an operation is on one member: the level, the time, and how it was measured.
-fn slow(context: &Context<'_>, row: &Row, operation: &Operation) -> Option<(Level, String, String)> {
+fn slow(context: &Context<'_>, row: &Row, operation: &Operation) -> Option<(Severity, String, String)> {
     let id = row.member.id;
     let now = context.window(id).and_then(|window| {
         let histogram = (operation.histogram)(window.later).since((operation.histogram)(window.first))?;
@@ -75,37 +75,45 @@ fn slow(context: &Context<'_>, row: &Row, operation: &Operation) -> Option<(Leve
     });
     if let Some((range, measure)) = now {
         // A disk that was slow earlier and is fast now is not reported.
-        let level = if range.from >= STUCK { Level::Crit } else { Level::Warn };
-        return (range.from >= operation.warn).then(|| (level, milliseconds(range), measure));
+        let severity = if range.from >= STUCK {
+            Severity::Critical
+        } else {
+            Severity::Warning
+        };
+        return (range.from >= operation.warn).then(|| (severity, milliseconds(range), measure));
     }
     let since_start = (operation.histogram)(context.metrics(id)?);
     let range = since_start
         .quantile(0.99)
         .filter(|range| since_start.count() >= FOR_PERCENTILE && range.from >= operation.warn)?;
     let measure = "99th percentile since the start".to_owned();
-    Some((Level::Info, milliseconds(range), measure))
+    Some((Severity::Info, milliseconds(range), measure))
 }
 
 const DISK: &str = "move etcd to a faster disk of its own, or find what else uses this disk";
 const MEASURE: &str = "measure the current speed: re-run with --window=10s";
 
 /// Level, evidence and hint, one for all members with the same level.
-fn slow_members(context: &Context<'_>, operation: &Operation) -> Vec<(Level, String, &'static str)> {
-    let mut of: BTreeMap<(Level, String), Vec<String>> = BTreeMap::new();
+fn slow_members(context: &Context<'_>, operation: &Operation) -> Vec<(Severity, String, &'static str)> {
+    let mut of: BTreeMap<(Severity, String), Vec<String>> = BTreeMap::new();
     for row in &context.rows.members {
-        if let Some((level, time, measure)) = slow(context, row, operation) {
-            let times = of.entry((level, measure)).or_default();
+        if let Some((severity, time, measure)) = slow(context, row, operation) {
+            let times = of.entry((severity, measure)).or_default();
             times.push(format!("{time} on {}", row.member.title()));
         }
     }
-    let slow = of.into_iter().rev().map(|((level, measure), times)| {
+    let slow = of.into_iter().rev().map(|((severity, measure), times)| {
         let evidence = format!(
             "{} takes {} ({measure}); etcd recommends {}",
             operation.name,
             times.join(", "),
             operation.recommended
         );
-        (level, evidence, if level == Level::Info { MEASURE } else { DISK })
+        (
+            severity,
+            evidence,
+            if severity == Severity::Info { MEASURE } else { DISK },
+        )
     });
     slow.collect()
 }
@@ -118,14 +126,14 @@ pub fn fsync(context: &Context<'_>, findings: &mut Vec<Finding>) {
         recommended: "less than 10 ms",
         histogram: |metrics| &metrics.fsync,
     };
-    for (level, evidence, hint) in slow_members(context, &operation) {
+    for (severity, evidence, hint) in slow_members(context, &operation) {
         let is_slow = |machine: &Machine| {
             let member = context.member_on(machine);
             let found = member.and_then(|row| slow(context, row, &operation));
-            found.is_some_and(|(found, ..)| found == level)
+            found.is_some_and(|(found, ..)| found == severity)
         };
         let hint = format!("{hint}{}", places(context, is_slow));
-        findings.push(Finding::new("P1", level, evidence).hint(hint));
+        findings.push(Finding::new("P1", severity, evidence).hint(hint));
     }
 }
 
@@ -137,8 +145,8 @@ pub fn commit(context: &Context<'_>, findings: &mut Vec<Finding>) {
         recommended: "less than 25 ms",
         histogram: |metrics| &metrics.commit,
     };
-    for (level, evidence, hint) in slow_members(context, &operation) {
-        findings.push(Finding::new("P2", level, evidence).hint(hint));
+    for (severity, evidence, hint) in slow_members(context, &operation) {
+        findings.push(Finding::new("P2", severity, evidence).hint(hint));
     }
 }
 
@@ -173,7 +181,7 @@ pub fn round_trips(context: &Context<'_>, findings: &mut Vec<Finding>) {
         milliseconds(range)
     );
     let hint = "if the members are far apart, raise --heartbeat-interval and --election-timeout together";
-    findings.push(Finding::new("P3", Level::Info, evidence).hint(hint));
+    findings.push(Finding::info("P3", evidence).hint(hint));
 }
 
 /// P5: signs of overload on healthy members.
@@ -212,7 +220,7 @@ pub fn overload(context: &Context<'_>, findings: &mut Vec<Finding>) {
             let name = row.member.title();
             let evidence = format!("{name} is busy: {}", signs.join("; "));
             let hint = format!("check the disk (P1, P2) and the CPU load of {name}");
-            findings.push(Finding::new("P5", Level::Warn, evidence).hint(hint));
+            findings.push(Finding::warning("P5", evidence).hint(hint));
         }
     }
 }
@@ -226,6 +234,6 @@ pub fn descriptors(context: &Context<'_>, findings: &mut Vec<Finding>) {
         };
         let evidence = format!("{} uses {used} of {limit} file descriptors", row.member.title());
         let hint = "raise the limit of the process (LimitNOFILE), or close idle client connections";
-        findings.push(Finding::new("P6", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("P6", evidence).hint(hint));
     }
 }

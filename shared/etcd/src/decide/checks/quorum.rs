@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use upkeep::hint::{run, say};
+
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::{Row, State},
         verdict::Verdict,
     },
@@ -33,10 +35,10 @@ pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let silent = |row: &&Row| !row.state.works() && row.state != State::Unhealthy;
     let can_start = |row: &&Row| silent(row) && !is_gone(context, row);
     let down = names(context.rows.voters().filter(silent));
-    let mut hint = "do not add or remove members".to_owned();
+    let mut hint = say("do not add or remove members");
     if let Some(row) = context.answering().next() {
         let save = context.snapshot(&row.member.title());
-        hint += &format!("; save a snapshot of each member that answers: '{save}'");
+        hint = hint.and(run("save a snapshot of each member that answers", save));
     }
     if !down.is_empty() {
         evidence += &format!("; not answering: {down}");
@@ -45,15 +47,15 @@ pub fn lost(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let stopped = context.stopped().filter(|(_, local)| local.has_member());
     let stopped: Vec<&str> = stopped.map(|(machine, _)| machine.node.as_str()).collect();
     if context.rows.members.is_empty() {
-        hint = format!("start etcd on {}{}; {hint}", stopped.join(", "), see(context));
+        hint = say(format!("start etcd on {}{}", stopped.join(", "), see(context))).and(hint);
     } else if context.rows.voters().any(|row| can_start(&row)) {
         let start = start(context.rows.voters().filter(can_start));
-        hint = format!("{start}{}; {hint}", see(context));
+        hint = say(format!("{start}{}", see(context))).and(hint);
     }
     if context.facts.kubernetes.is_some() && context.facts.machines.is_empty() {
-        hint += "; to see why they do not run, re-run with --ssh --sudo";
+        hint = hint.and("to see why they do not run, re-run with --ssh --sudo");
     }
-    findings.push(Finding::new("Q1", Level::Crit, evidence).hint(hint));
+    findings.push(Finding::critical("Q1", evidence).hint(hint));
 }
 
 /// ` (see M12)`: the checks that have the commands for the nodes that SSH has read.
@@ -95,7 +97,11 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
     }
     let failed: Vec<&Row> = context.rows.voters().filter(|row| !row.state.works()).collect();
     let is_unstarted = failed.iter().any(|row| row.state == State::Unstarted);
-    let level = if is_unstarted { Level::Crit } else { Level::Warn };
+    let severity = if is_unstarted {
+        Severity::Critical
+    } else {
+        Severity::Warning
+    };
     let evidence = format!(
         "the next failure stops all writes: {} of {} voters are healthy, the quorum is {}; not healthy: {}",
         margin.healthy,
@@ -103,7 +109,7 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
         margin.need,
         names(failed.iter().copied())
     );
-    let finding = Finding::new("Q2", level, evidence);
+    let finding = Finding::new("Q2", severity, evidence);
     // M1 and Q7 have the hints for members that never started or hang. About those that were not queried there is nothing to say.
     let has_own_hint = |row: &&Row| matches!(row.state, State::Unstarted | State::Unresponsive | State::Unknown);
     let down: Vec<&Row> = failed
@@ -139,17 +145,17 @@ pub fn size(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let voters = context.rows.voters().count();
     let unusual = match voters {
         1 => Some((
-            Level::Info,
+            Severity::Info,
             "etcd has one voter: if it fails, etcd is down".to_owned(),
             "use 3 voters to tolerate a failure",
         )),
         2 => Some((
-            Level::Warn,
+            Severity::Warning,
             "etcd has 2 voters: if either fails, etcd accepts no writes".to_owned(),
             "add a third member",
         )),
         8.. => Some((
-            Level::Warn,
+            Severity::Warning,
             format!(
                 "etcd has {voters} voters: each write waits for {} of them",
                 quorum(voters)
@@ -158,8 +164,8 @@ pub fn size(context: &Context<'_>, findings: &mut Vec<Finding>) {
         )),
         _ => None,
     };
-    if let Some((level, evidence, hint)) = unusual {
-        findings.push(Finding::new("Q4", level, evidence).hint(hint));
+    if let Some((severity, evidence, hint)) = unusual {
+        findings.push(Finding::new("Q4", severity, evidence).hint(hint));
     }
     // A failed member is the more urgent problem, and its removal makes the number odd.
     let all_work = context.rows.voters().all(|row| row.state.works());
@@ -169,7 +175,7 @@ pub fn size(context: &Context<'_>, findings: &mut Vec<Finding>) {
             tolerance(voters),
             voters - 1
         );
-        findings.push(Finding::new("Q3", Level::Warn, evidence).hint("add or remove one member"));
+        findings.push(Finding::warning("Q3", evidence).hint("add or remove one member"));
     }
 }
 
@@ -198,7 +204,7 @@ pub fn split_brain(context: &Context<'_>, findings: &mut Vec<Finding>) {
             reported_by.join(", "),
             cluster.members.len()
         );
-        findings.push(Finding::new("M8", Level::Crit, evidence).hint(
+        findings.push(Finding::critical("M8", evidence).hint(
             "find the cluster with the current data, usually the one with the highest revision; stop the API servers and etcd of the others, and keep their data directories",
         ));
     }
@@ -228,7 +234,7 @@ pub fn stale_leader(context: &Context<'_>, findings: &mut Vec<Finding>) {
             of_term(leader.term)
         );
         let hint = format!("check the disk and the network of {name}, then restart its etcd");
-        findings.push(Finding::new("Q6", Level::Warn, evidence).hint(hint));
+        findings.push(Finding::warning("Q6", evidence).hint(hint));
     }
 }
 
@@ -245,7 +251,7 @@ pub fn unresponsive(context: &Context<'_>, findings: &mut Vec<Finding>) {
                 "restart {name} or stop it; do not add a member now, because etcd would accept it and could lose its quorum"
             ),
         };
-        findings.push(Finding::new("Q7", Level::Crit, evidence).hint(hint));
+        findings.push(Finding::critical("Q7", evidence).hint(hint));
     }
 }
 
@@ -276,7 +282,7 @@ mod tests {
         let diagnosis = three.diagnose();
         assert_eq!(diagnosis.summary(), "0/3 (need 2), still running: 1");
         let found = diagnosis.findings.iter().find(|finding| finding.id == "Q1").unwrap();
-        let hint = found.hint.as_deref().unwrap();
+        let hint = found.hints.to_string();
         assert!(
             hint.starts_with("start cp2, cp3 (see M12); do not add or remove members; "),
             "{hint}"

@@ -1,7 +1,7 @@
 //! R1 and R2: members that lag behind.
 
 use super::{
-    super::finding::{Finding, Level},
+    super::finding::{Finding, Severity},
     Context,
 };
 
@@ -12,13 +12,19 @@ const REPORTED: u64 = 1_000;
 
 /// R1: behind the leader. R2: the applied index is behind the commit index.
 pub fn lag(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let level = |lag: u64| if lag >= SNAPSHOT { Level::Crit } else { Level::Warn };
+    let severity = |lag: u64| {
+        if lag >= SNAPSHOT {
+            Severity::Critical
+        } else {
+            Severity::Warning
+        }
+    };
     for row in context.rows.voters() {
         let name = row.member.title();
         if let Some(lag) = row.lag.filter(|lag| *lag > REPORTED) {
             let evidence = format!("{name} is {lag} raft entries behind the leader");
             let hint = format!("check the disk (P1) and the network (P3, P4) of {name}");
-            findings.push(Finding::new("R1", level(lag), evidence).hint(hint));
+            findings.push(Finding::new("R1", severity(lag), evidence).hint(hint));
         }
         let unapplied = row
             .index
@@ -27,7 +33,7 @@ pub fn lag(context: &Context<'_>, findings: &mut Vec<Finding>) {
         if let Some(lag) = unapplied.filter(|lag| *lag > REPORTED) {
             let evidence = format!("{name} has not applied {lag} committed raft entries yet");
             let hint = format!("check the disk (P2) and the CPU load of {name}");
-            findings.push(Finding::new("R2", level(lag), evidence).hint(hint));
+            findings.push(Finding::new("R2", severity(lag), evidence).hint(hint));
         }
     }
 }

@@ -4,7 +4,7 @@ use upkeep::ui::command;
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::Finding,
         rows::{Row, State, host, is_plain},
     },
     Context,
@@ -23,11 +23,7 @@ pub fn access(context: &Context<'_>, findings: &mut Vec<Finding>) {
             Ok(local) => problem(context, machine, local),
         };
         if let Some((evidence, hint)) = problem {
-            let finding = Finding::new("W4", Level::Warn, evidence);
-            findings.push(match hint.as_str() {
-                "" => finding,
-                hint => finding.hint(hint),
-            });
+            findings.push(Finding::warning("W4", evidence).hint(hint));
         }
     }
 }
@@ -105,7 +101,7 @@ pub fn unnamed(context: &Context<'_>, findings: &mut Vec<Finding>) {
         names.join(", ")
     );
     let flags = command("add", missing.iter().map(|(_, flag)| flag.as_str()));
-    findings.push(Finding::new("W4", Level::Info, evidence).hint(flags));
+    findings.push(Finding::info("W4", evidence).hint(flags));
 }
 
 fn address(row: &Row) -> Option<String> {
@@ -115,6 +111,7 @@ fn address(row: &Row) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use super::super::super::finding::Severity;
     use upkeep::ssh::{Evidence, HostError};
 
     use super::*;
@@ -126,9 +123,17 @@ mod tests {
         facts::Via,
     };
 
-    fn found(three: Three) -> Vec<(Level, String, Option<String>)> {
+    fn found(three: Three) -> Vec<(Severity, String, Option<String>)> {
         let found = three.findings("W4").into_iter();
-        found.map(|one| (one.level, one.evidence, one.hint)).collect()
+        found
+            .map(|one| {
+                (
+                    one.severity,
+                    one.evidence,
+                    Some(one.hints.to_string()).filter(|text| !text.is_empty()),
+                )
+            })
+            .collect()
     }
 
     fn control_plane(n: u64) -> Local {
@@ -210,7 +215,7 @@ mod tests {
         three.stop(2);
         three.facts.machines = vec![machine(1, Ok(control_plane(1)))];
         let wanted = (
-            Level::Info,
+            Severity::Info,
             "SSH did not connect to the nodes of members that do not work: cp2, cp3".to_owned(),
             Some("add --ssh-host=cp2=10.0.0.2 --ssh-host=cp3=10.0.0.3".to_owned()),
         );

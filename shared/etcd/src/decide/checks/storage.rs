@@ -1,10 +1,13 @@
 //! A and D: the size of the database, compaction, and alarms.
 
-use upkeep::ui::{command, human_bytes as bytes};
+use upkeep::{
+    hint::{run, say},
+    ui::{command, human_bytes as bytes},
+};
 
 use super::{
     super::{
-        finding::{Finding, Level},
+        finding::{Finding, Severity},
         rows::Row,
     },
     Context,
@@ -29,18 +32,16 @@ pub fn alarms(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let (evidence, hint) = match alarm {
             Alarm::NoSpace => (
                 format!("alarm NOSPACE on {name}: its database reached the quota, so etcd accepts no writes"),
-                format!(
-                    "free space, then disarm: '{}'; that frees no live data: for these, see '{}', and delete objects or raise --quota-backend-bytes{quota}",
-                    own_command(&["recover"]),
-                    own_command(&["usage"])
-                ),
+                run("free space, then disarm", own_command(&["recover"]))
+                    .and(run("that frees no live data; to see them", own_command(&["usage"])))
+                    .and(format!("delete objects, or raise --quota-backend-bytes{quota}")),
             ),
             Alarm::Corrupt => (
                 format!("alarm CORRUPT on {name}: its data differ from the other members, so etcd accepts no writes"),
-                "do not disarm the alarm; find the member with the different checksum (H1) and replace it".to_owned(),
+                "do not disarm the alarm; find the member with the different checksum (H1) and replace it".into(),
             ),
         };
-        findings.push(Finding::new("A1", Level::Crit, evidence).hint(hint));
+        findings.push(Finding::critical("A1", evidence).hint(hint));
     }
 }
 
@@ -54,10 +55,10 @@ pub fn quota(context: &Context<'_>, findings: &mut Vec<Finding>) {
         };
         let name = row.member.title();
         let percent = size.saturating_mul(100) / quota;
-        let level = match percent {
-            85.. => Level::Crit,
-            75.. => Level::Warn,
-            65.. => Level::Info,
+        let severity = match percent {
+            85.. => Severity::Critical,
+            75.. => Severity::Warning,
+            65.. => Severity::Info,
             _ => continue,
         };
         let evidence = format!(
@@ -68,20 +69,18 @@ pub fn quota(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let in_use = row.db_in_use.unwrap_or(size).saturating_mul(100) / quota;
         findings.push(if in_use > 80 {
             let evidence = format!("{evidence}, and {in_use} % is live data: defragmentation does not help");
-            let hint = format!(
-                "delete data that you do not need ('{}' shows them), or raise --quota-backend-bytes",
-                own_command(&["usage"])
-            );
-            Finding::new("D3", level.max(Level::Warn), evidence).hint(hint)
+            let hint = say("delete data that you do not need, or raise --quota-backend-bytes")
+                .and(run("to see the data", own_command(&["usage"])));
+            Finding::new("D3", severity.max(Severity::Warning), evidence).hint(hint)
         } else {
-            let hint = format!("defragment one member at a time, the leader last: {}", defrag(row));
-            Finding::new("D1", level, evidence).hint(hint)
+            let hint = run("defragment one member at a time, the leader last", defrag(row));
+            Finding::new("D1", severity, evidence).hint(hint)
         });
     }
 }
 
 fn defrag(row: &Row) -> String {
-    format!("'{}'", own_command(&["defrag", &row.member.id.to_string()]))
+    own_command(&["defrag", &row.member.id.to_string()])
 }
 
 /// Smaller databases need no defragmentation, in bytes.
@@ -103,11 +102,8 @@ pub fn fragmentation(context: &Context<'_>, findings: &mut Vec<Finding>) {
             bytes(free),
             bytes(size)
         );
-        let hint = format!(
-            "to return it to the disk: {}; {name} does not answer meanwhile",
-            defrag(row)
-        );
-        findings.push(Finding::new("D2", Level::Info, evidence).hint(hint));
+        let hint = run("to return it to the disk", defrag(row)).and(format!("{name} does not answer meanwhile"));
+        findings.push(Finding::info("D2", evidence).hint(hint));
     }
 }
 
@@ -131,8 +127,8 @@ pub fn spread(context: &Context<'_>, findings: &mut Vec<Finding>) {
         bytes(least),
         small.member.title()
     );
-    let hint = format!("to shrink the larger one: {}", defrag(large));
-    findings.push(Finding::new("D4", Level::Info, evidence).hint(hint));
+    let hint = run("to shrink the larger one", defrag(large));
+    findings.push(Finding::info("D4", evidence).hint(hint));
 }
 
 /// More revisions since the last compaction are reported.
@@ -149,14 +145,18 @@ pub fn compaction(context: &Context<'_>, findings: &mut Vec<Finding>) {
     });
     let most = kept.max_by(|one, other| one.0.total_cmp(&other.0));
     if let Some((kept, compacted, row)) = most.filter(|(kept, ..)| *kept > REVISIONS) {
-        let level = if kept > STOPPED { Level::Warn } else { Level::Info };
+        let severity = if kept > STOPPED {
+            Severity::Warning
+        } else {
+            Severity::Info
+        };
         let evidence = format!(
             "{} keeps {kept} old revisions: the last compaction was at revision {compacted}",
             row.member.title()
         );
         let logs = command("kubectl logs -n kube-system -l component=kube-apiserver --tail=-1", []);
-        let hint = format!("look for compaction errors: '{logs} | grep compact'");
-        findings.push(Finding::new("D5", level, evidence).hint(hint));
+        let hint = run("look for compaction errors", format!("{logs} | grep compact"));
+        findings.push(Finding::new("D5", severity, evidence).hint(hint));
     }
     let denied = context
         .facts
@@ -165,7 +165,9 @@ pub fn compaction(context: &Context<'_>, findings: &mut Vec<Finding>) {
         .find_map(|sample| sample.auth_error.as_ref());
     if let Some(error) = denied {
         let evidence = format!("etcd authentication is enabled, and your certificate has no root role: {error}");
-        let hint = "an API server without the root role cannot compact: run 'etcdctl user grant-role USER root' or 'etcdctl auth disable'";
-        findings.push(Finding::new("D5", Level::Info, evidence).hint(hint));
+        let hint = say("an API server without the root role cannot compact")
+            .and(run("", "etcdctl user grant-role USER root"))
+            .and(run("or", "etcdctl auth disable"));
+        findings.push(Finding::info("D5", evidence).hint(hint));
     }
 }

@@ -13,7 +13,7 @@ use self::{
 use crate::{
     Id, Member, Version,
     client::Fault,
-    decide::{Finding, Level, Verdict},
+    decide::{Finding, Severity, Verdict},
     facts::{Disk, Facts, Local, Sample, Via},
     vars::Vars,
 };
@@ -36,7 +36,7 @@ fn an_unread_node_keeps_its_member() {
     *three.sample(3) = refused;
     let hint = |three: &Three| {
         let mut findings = crate::decide::decide(&three.facts).findings.into_iter();
-        findings.find(|one| one.id == "Q2").unwrap().hint.unwrap()
+        findings.find(|one| one.id == "Q2").unwrap().hints.to_string()
     };
     assert!(hint(&three).starts_with("start cp3; --sudo") && !hint(&three).contains("remove"));
     three.facts.machines = vec![machine(1, Ok(nodes::local(1)))];
@@ -56,7 +56,7 @@ fn only_a_screen_has_the_cause_before_a_worse_finding() {
     broken
         .manifests
         .push(nodes::manifest("/etc/kubernetes/manifests/etcd.yaml"));
-    broken.control_plane.health = health::Diagnosis::of(&own, &others, &View::default());
+    broken.control_plane.health = health::NodeDiagnosis::of(&own, &others, &View::default());
     let mut three = Three::default();
     three.stop(3);
     three.change(3, |member| member.name.clear());
@@ -66,24 +66,24 @@ fn only_a_screen_has_the_cause_before_a_worse_finding() {
         ..Default::default()
     };
     let diagnosis = three.diagnose();
-    assert!(diagnosis.findings.is_sorted_by(|one, next| one.level >= next.level));
-    assert_eq!(diagnosis.findings[0].level, Level::Crit);
+    assert!(
+        diagnosis
+            .findings
+            .is_sorted_by(|one, next| one.severity >= next.severity)
+    );
+    assert_eq!(diagnosis.findings[0].severity, Severity::Critical);
     let first = diagnosis.causes_first(&facts)[0];
-    assert_eq!((first.id, first.level), ("L1", Level::Warn));
+    assert_eq!((first.id, first.severity), ("L1", Severity::Warning));
 }
 
 #[test]
 fn a_screen_names_a_stray_manifest_once_for_each_node() {
-    let link = |node: &str| Finding {
-        nodes: vec![node.to_owned()],
-        ..Finding::new(
-            "N1",
-            Level::Crit,
-            format!("node {node}: etcd does not run, because of a copy"),
-        )
-        .hint("move it")
+    let stray = |id: &'static str, node: &str| {
+        Finding::critical(id, "etcd does not run")
+            .about_nodes([node])
+            .hint("move it")
     };
-    let stopped = Finding::new("L1", Level::Crit, "etcd does not run on node cp1, because of a copy").hint("move it");
+    let (link, stopped) = (|node: &str| stray("N1", node), stray("L1", "cp1"));
     let mut diagnosis = Three::default().diagnose();
     diagnosis.findings = vec![link("cp1"), link("cp2"), stopped.clone()];
     assert_eq!(diagnosis.causes_first(&Facts::default()), [&link("cp2"), &stopped]);
@@ -115,14 +115,14 @@ fn q6_a_leader_whose_disk_hangs_is_not_healthy() {
 fn v2_describes_the_worst_bugs_and_the_version_that_fixes_them() {
     let found = Three::of(Version::new(5, 2)).findings("V2");
     let [one] = &found[..] else { panic!("{found:?}") };
-    assert_eq!(one.level, Level::Info);
+    assert_eq!(one.severity, Severity::Info);
     assert!(
         one.evidence
             .starts_with("3.5.2 on cp1, cp2, cp3 has known bugs: a crash under high load"),
         "{one:?}"
     );
     assert!(one.evidence.ends_with("; and 4 more"), "{one:?}");
-    assert_eq!(one.hint.as_deref(), Some("upgrade to 3.5.33 or later"));
+    assert_eq!(one.hints.to_string(), "upgrade to 3.5.33 or later");
     assert_eq!(Three::of(NOW).findings("V2"), []);
 }
 
@@ -139,7 +139,7 @@ fn v2_warns_of_a_bug_that_can_happen_now() {
     let [learner, rest] = &found[..] else {
         panic!("{found:?}")
     };
-    assert_eq!((learner.level, rest.level), (Level::Warn, Level::Info));
+    assert_eq!((learner.severity, rest.severity), (Severity::Warning, Severity::Info));
     assert!(
         learner
             .evidence
@@ -147,18 +147,18 @@ fn v2_warns_of_a_bug_that_can_happen_now() {
         "{learner:?}"
     );
     assert_eq!(
-        learner.hint.as_deref(),
-        Some("upgrade to 3.6.12 or later; see https://github.com/etcd-io/etcd/pull/21736")
+        learner.hints.to_string(),
+        "upgrade to 3.6.12 or later; see https://github.com/etcd-io/etcd/pull/21736"
     );
 }
 
 #[test]
 fn d5_revisions_pile_up() {
-    for (revision, compacted, level) in [
+    for (revision, compacted, severity) in [
         (90_000, -1, None),
         (200_000, 150_000, None),
-        (200_000, -1, Some(Level::Info)),
-        (5_000_000, 1_000_000, Some(Level::Warn)),
+        (200_000, -1, Some(Severity::Info)),
+        (5_000_000, 1_000_000, Some(Severity::Warning)),
     ] {
         let mut three = Three::of(NOW);
         let text = format!(
@@ -167,8 +167,8 @@ fn d5_revisions_pile_up() {
         three.metrics(2, &text, None);
         let found = three.findings("D5");
         assert_eq!(
-            found.first().map(|finding| finding.level),
-            level,
+            found.first().map(|finding| finding.severity),
+            severity,
             "{revision} {found:?}"
         );
     }
@@ -194,10 +194,13 @@ fn m5_duplicate_names_and_loopback_urls() {
 #[test]
 fn r1_r2_lag_of_followers() {
     for (id, expected) in [
-        ("R1", (Level::Warn, "cp2 is 2000 raft entries behind the leader")),
+        ("R1", (Severity::Warning, "cp2 is 2000 raft entries behind the leader")),
         (
             "R2",
-            (Level::Crit, "cp3 has not applied 6000 committed raft entries yet"),
+            (
+                Severity::Critical,
+                "cp3 has not applied 6000 committed raft entries yet",
+            ),
         ),
     ] {
         let mut three = Three::of(NOW);
@@ -208,7 +211,7 @@ fn r1_r2_lag_of_followers() {
         let found = three.findings(id);
         let found: Vec<_> = found
             .iter()
-            .map(|finding| (finding.level, finding.evidence.as_str()))
+            .map(|finding| (finding.severity, finding.evidence.as_str()))
             .collect();
         assert_eq!(found, [expected]);
     }
@@ -257,26 +260,26 @@ fn p1_is_judged_by_the_window() {
     let found = three.findings("P1");
     let [one] = &found[..] else { panic!("{found:?}") };
     assert_eq!(
-        (one.level, one.evidence.as_str()),
+        (one.severity, one.evidence.as_str()),
         (
-            Level::Info,
+            Severity::Info,
             "WAL fsync takes 32-64 ms on cp1, 64-128 ms on cp2 (99th percentile since the start); etcd recommends less than 10 ms"
         )
     );
     // Slow now, and how bad that is.
-    for (count, from, to, level) in [
-        (300.0, 0.032, 0.064, Some(Level::Warn)),
-        (300.0, 0.512, 1.024, Some(Level::Crit)),
+    for (count, from, to, severity) in [
+        (300.0, 0.032, 0.064, Some(Severity::Warning)),
+        (300.0, 0.512, 1.024, Some(Severity::Critical)),
         (300.0, 0.008, 0.016, None),
         // Two writes are too few.
-        (202.0, 0.512, 1.024, Some(Level::Info)),
+        (202.0, 0.512, 1.024, Some(Severity::Info)),
     ] {
         let mut three = Three::of(NOW);
         three.metrics(1, &fsync(200.0, from, to), Some(&fsync(count, from, to)));
         let found = three.findings("P1");
         assert_eq!(
-            found.first().map(|finding| finding.level),
-            level,
+            found.first().map(|finding| finding.severity),
+            severity,
             "{count} {from} {found:?}"
         );
     }
@@ -300,10 +303,8 @@ fn p1_names_only_slow_disks() {
     three.facts.machines = (1..=3).map(node).collect();
     let found = three.findings("P1");
     assert_eq!(
-        found[0].hint.as_deref(),
-        Some(
-            "measure the current speed: re-run with --window=10s; the WAL of cp2 is in /var/lib/etcd/member/wal on /dev/vda1"
-        )
+        found[0].hints.to_string(),
+        "measure the current speed: re-run with --window=10s; the WAL of cp2 is in /var/lib/etcd/member/wal on /dev/vda1"
     );
 }
 
@@ -357,7 +358,7 @@ fn f1_t1_flags_that_etcd_itself_would_not_start_with() {
         r#"{"cmdline": ["etcd", "--force-new-cluster", "--heartbeat-interval=300", "--election-timeout", "1000"]}"#;
     three.sample(2).vars = Some(Ok(Vars::read(vars).unwrap()));
     let facts = three.facts.clone();
-    assert_eq!(three.findings("F1")[0].level, Level::Crit);
+    assert_eq!(three.findings("F1")[0].severity, Severity::Critical);
     let mut again = Three::of(NOW);
     again.facts = facts;
     assert!(
@@ -378,8 +379,8 @@ fn v2_a_listed_member_that_raft_does_not_know() {
     three.sample(1).vars = Some(Ok(serde_json::from_value(vars).unwrap()));
     three.stop(3);
     assert_eq!(
-        three.findings("V2")[0].hint.as_deref(),
-        Some("remove it again: 'kubectl etcd-status remove 3'")
+        three.findings("V2")[0].hints.to_string(),
+        "remove it again: 'kubectl etcd-status remove 3'"
     );
 }
 
@@ -410,7 +411,7 @@ fn an_unknown_installer_gets_no_advice_of_kubeadm() {
         (local.is_running, local.log) = (true, vec!["walpb: crc mismatch".to_owned()]);
         three.facts.machines.push(nodes::machine(3, Ok(local)));
         three.metrics(1, "etcd_server_is_leader 1\n", Some("etcd_server_is_leader 1\n"));
-        three.findings("L1").remove(0).hint.unwrap()
+        three.findings("L1").remove(0).hints.to_string()
     };
     assert!(hint(crate::facts::Layout::Kubeadm).contains("etcd-status replace"));
     assert_eq!(

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use upkeep::hint::run;
+
 use super::{
-    super::finding::{Finding, Level},
+    super::finding::{Finding, Severity},
     Context,
 };
 use crate::Version;
@@ -17,17 +19,17 @@ pub fn skew(context: &Context<'_>, findings: &mut Vec<Finding>) {
     if oldest == newest {
         return;
     }
-    let (level, what) = match newest.minor.saturating_sub(oldest.minor) {
-        0 => (Level::Info, "members run different patch versions"),
-        1 => (Level::Warn, "members run different minor versions"),
-        _ => (Level::Crit, "members are more than one minor version apart"),
+    let (severity, what) = match newest.minor.saturating_sub(oldest.minor) {
+        0 => (Severity::Info, "members run different patch versions"),
+        1 => (Severity::Warning, "members run different minor versions"),
+        _ => (Severity::Critical, "members are more than one minor version apart"),
     };
     let versions: Vec<String> = of
         .iter()
         .map(|(version, names)| format!("{version} on {}", names.join(", ")))
         .collect();
     let evidence = format!("{what}: {}", versions.join("; "));
-    findings.push(Finding::new("V1", level, evidence).hint("finish the upgrade, one member at a time"));
+    findings.push(Finding::new("V1", severity, evidence).hint("finish the upgrade, one member at a time"));
 }
 
 /// The names of members by version.
@@ -46,7 +48,7 @@ pub fn downgrade(context: &Context<'_>, findings: &mut Vec<Finding>) {
     let mut samples = context.facts.samples.iter();
     if let Some(target) = samples.find_map(|sample| sample.status()?.downgrade.clone()) {
         let evidence = format!("a downgrade to {target} is enabled");
-        let hint = "finish the downgrade, or cancel it: 'etcdctl downgrade cancel'";
-        findings.push(Finding::new("V1", Level::Warn, evidence).hint(hint));
+        let hint = run("finish the downgrade, or cancel it", "etcdctl downgrade cancel");
+        findings.push(Finding::warning("V1", evidence).hint(hint));
     }
 }

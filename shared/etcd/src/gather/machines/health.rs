@@ -5,10 +5,11 @@ use std::time::Duration;
 use futures::future::join_all;
 use tokio::{net::TcpStream, time::timeout};
 use upkeep::{
+    hint::{Hints, on_node},
     ssh::{Host, Hosts},
     ui::command,
 };
-use upkeep_node::health::{Kind, View, examine, methods::on_node};
+use upkeep_node::health::{Kind, View, examine};
 
 use crate::{
     facts::{Local, MANIFESTS, Machine, control_plane::ControlPlane},
@@ -63,8 +64,8 @@ fn name_holder_of_endpoint(node: &str, plane: &mut ControlPlane) {
     let Some(pod) = plane.pods_aside().find(|pod| pod.is_system) else {
         return;
     };
-    let step: String = on_node(node, &command("mv", [pod.path.as_str(), MANIFESTS]));
-    let hint: String = format!("if the pod {} serves that address, then {step}", pod.name);
+    let step: Hints = on_node(node, command("mv", [pod.path.as_str(), MANIFESTS]));
+    let hint: Hints = step.prefixed(format!("if the pod {} serves that address", pod.name));
     if let Some(fault) = plane
         .health
         .fault

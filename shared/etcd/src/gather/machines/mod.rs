@@ -38,7 +38,7 @@ pub struct Reached {
 }
 
 /// Reads a node. `limit` is for the login, and for each pause of the script.
-pub async fn look(host: Host, limit: Duration) -> Reached {
+pub async fn observe(host: Host, limit: Duration) -> Reached {
     let (local, handshakes) = match read(&host, limit).await {
         Ok((local, handshakes)) => (Ok(local), handshakes),
         Err(mut error) => {

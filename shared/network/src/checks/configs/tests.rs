@@ -29,15 +29,15 @@ fn c01_the_runtime_uses_the_first_one() {
     let found = case.found("C01");
     assert_eq!(found.len(), 1);
     assert_eq!(
-        (found[0].level, found[0].evidence.as_str()),
+        (found[0].severity, found[0].evidence.as_str()),
         (
-            Level::Warn,
+            Severity::Warning,
             "node node1: the runtime uses 05-cilium.conflist and ignores 10-calico.conflist"
         )
     );
     assert_eq!(
-        found[0].hint.as_deref(),
-        Some("on node node1, as root: 'mv /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/10-calico.conflist.bak'")
+        found[0].hints.to_string(),
+        "on node node1, as root: 'mv /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/10-calico.conflist.bak'"
     );
 }
 
@@ -59,7 +59,7 @@ fn c01_older_pods_and_a_removed_cni() {
     );
     case.cluster.agents = vec![agent("calico-node")];
     let found = case.found("C01");
-    assert_eq!(found[0].level, Level::Crit);
+    assert_eq!(found[0].severity, Severity::Critical);
     assert!(
         found[0]
             .evidence
@@ -69,26 +69,26 @@ fn c01_older_pods_and_a_removed_cni() {
 
 /// No plugin of it can start a pod.
 #[test]
-fn c01_the_shim_of_an_interrupted_removal() {
-    let shim = config("+kubectl-upkeep.conflist", "k8s-pod-network", "loopback");
+fn c01_the_stand_in_of_an_interrupted_removal() {
+    let stand_in = config("+kubectl-upkeep.conflist", "k8s-pod-network", "loopback");
     let alone = Local {
-        configs: vec![shim.clone()],
+        configs: vec![stand_in.clone()],
         ..local()
     };
     let mut first = both();
-    first.configs.insert(0, shim);
+    first.configs.insert(0, stand_in);
     for local in [alone, first] {
         let found = Case::of(local).found("C01");
         assert_eq!(
-            (found[0].level, found[0].evidence.as_str()),
+            (found[0].severity, found[0].evidence.as_str()),
             (
-                Level::Crit,
+                Severity::Critical,
                 "node node1: +kubectl-upkeep.conflist is left from a removal that was interrupted, so no pod can start"
             )
         );
-        let hint = found[0].hint.as_deref().unwrap_or_default();
+        let hint = found[0].hints.to_string();
         assert!(
-            hint.starts_with("on node node1, as root: 'rm /etc/cni/net.d/+kubectl-upkeep.conflist'"),
+            hint.ends_with("on node node1, as root: 'rm /etc/cni/net.d/+kubectl-upkeep.conflist'"),
             "{hint}"
         );
     }
@@ -115,11 +115,14 @@ fn c01_one_or_several_on_purpose() {
 fn c11_containerd_has_missed_a_change() {
     let found = Case::of(with_loaded(both(), &[LOOPBACK])).found("C11");
     assert_eq!(
-        (found[0].level, found[0].evidence.as_str()),
-        (Level::Crit, "node node1: containerd has not loaded 05-cilium.conflist")
+        (found[0].severity, found[0].evidence.as_str()),
+        (
+            Severity::Critical,
+            "node node1: containerd has not loaded 05-cilium.conflist"
+        )
     );
     let found = Case::of(with_loaded(both(), &["k8s-pod-network"])).found("C11");
-    assert_eq!(found[0].level, Level::Warn);
+    assert_eq!(found[0].severity, Severity::Warning);
     assert!(
         Case::of(with_loaded(both(), &[LOOPBACK, "cilium"]))
             .found("C11")
@@ -137,7 +140,7 @@ fn c12_podman_comes_first() {
     let mut with_calico = both();
     with_calico.configs[0] = podman();
     let case = Case::of(with_calico);
-    assert_eq!(case.found("C12")[0].level, Level::Crit);
+    assert_eq!(case.found("C12")[0].severity, Severity::Critical);
     assert!(case.found("C01").is_empty());
     // A single node without another CNI.
     let alone = Local {
@@ -154,24 +157,24 @@ fn c13_an_invalid_file() {
     first.configs[0].error = Some("no plugins".to_owned());
     let found = Case::of(first.clone()).found("C13");
     assert_eq!(
-        (found[0].level, found[0].evidence.as_str()),
+        (found[0].severity, found[0].evidence.as_str()),
         (
-            Level::Crit,
+            Severity::Critical,
             "node node1: 05-cilium.conflist is invalid, so the runtime loads no configuration: no plugins"
         )
     );
     let hint = |agents: &[&str]| {
         let mut case = Case::of(first.clone());
         case.cluster.agents = agents.iter().map(|name| agent(name)).collect();
-        case.found("C13")[0].hint.clone().unwrap_or_default()
+        case.found("C13")[0].hints.to_string()
     };
     assert!(hint(&[]).starts_with("on node node1, as root: 'mv "));
     assert_eq!(
         hint(&["cilium"]),
-        "restart the pod of Cilium on node node1: it writes the file again"
+        "restart the pod of Cilium there, so that it writes the file again"
     );
     first.runtime.version = "cri-o 1.33.0".to_owned();
-    assert_eq!(Case::of(first).found("C13")[0].level, Level::Info);
+    assert_eq!(Case::of(first).found("C13")[0].severity, Severity::Info);
     assert!(Case::of(both()).found("C13").is_empty());
 }
 

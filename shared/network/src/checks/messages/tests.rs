@@ -1,11 +1,5 @@
-use super::super::{
-    examine,
-    testing::{Case, agent, machine, node, with_calico},
-};
-use crate::{
-    catalogue::Catalogue,
-    facts::{Cluster, Identity, Login, PodError, Sandbox},
-};
+use super::super::testing::{Case, agent, machine, node, with_calico};
+use crate::facts::{Cluster, Identity, Login, PodError, Sandbox};
 
 fn case(message: &str) -> Case {
     let error = |node: &str, pod: &str| PodError {
@@ -62,12 +56,12 @@ fn c05_only_the_newest_reason_counts() {
 #[test]
 fn c05_the_hint_knows_whether_calico_is_installed() {
     let mut case = case(UNAUTHORIZED);
-    let hint = |case: &Case| case.found("C05")[0].hint.clone().unwrap_or_default();
-    assert!(hint(&case).starts_with("'kubectl cni-purge calico --rescue --sudo' removes the rest of Calico"));
+    let hint = |case: &Case| case.found("C05")[0].hints.to_string();
+    assert!(hint(&case).starts_with("to remove the rest of Calico"));
     case.cluster.agents = vec![agent("calico-node")];
     assert_eq!(
         hint(&case),
-        "kubectl rollout restart -n kube-system daemonset/calico-node"
+        "run 'kubectl rollout restart -n kube-system daemonset/calico-node'"
     );
 }
 
@@ -77,7 +71,7 @@ fn a_pod_that_has_stopped_is_no_problem() {
     case.machines = vec![machine("node1", with_calico())];
     for id in ["C05", "C09"] {
         let found = case.found(id);
-        assert!(found.len() == 1 && found[0].nodes == ["node2"], "{found:?}");
+        assert!(found.len() == 1 && found[0].nodes().eq(["node2"]), "{found:?}");
     }
 }
 
@@ -88,7 +82,7 @@ fn events_about_a_deleted_node_are_over() {
     case.cluster.nodes = vec![node("node2", "10.0.0.2")];
     for id in ["C05", "C09"] {
         let found = case.found(id);
-        assert!(found.len() == 1 && found[0].nodes == ["node2"], "{found:?}");
+        assert!(found.len() == 1 && found[0].nodes().eq(["node2"]), "{found:?}");
     }
 }
 
@@ -98,8 +92,8 @@ fn c05_c09_c10_say_the_same_without_ssh() {
     let mut down = node("node1", "10.0.0.1");
     down.network_unavailable = Some("CalicoIsDown".to_owned());
     case.cluster.nodes = vec![down, node("node2", "10.0.0.2")];
-    let hints = ["C05", "C09", "C10"].map(|id| case.found(id)[0].hint.clone().unwrap_or_default());
-    assert!(hints[0].starts_with("'kubectl cni-purge calico --rescue --sudo' "));
+    let hints = ["C05", "C09", "C10"].map(|id| case.found(id)[0].hints.to_string());
+    assert!(hints[0].contains("'kubectl cni-purge calico --rescue --sudo'"));
     assert!(hints.iter().all(|hint| *hint == hints[0]), "{hints:?}");
 }
 
@@ -107,10 +101,12 @@ fn c05_c09_c10_say_the_same_without_ssh() {
 fn findings_are_only_about_the_chosen_nodes() {
     let mut case = case(UNAUTHORIZED);
     case.machines = vec![machine("node2", with_calico())];
-    let catalogue = Catalogue::built_in().unwrap();
-    let (found, _) = examine(&case.machines, &case.cluster, &catalogue, &["node1"], &[]);
+    let found = case.found_in(crate::options::Scope {
+        nodes: vec!["node1".to_owned()],
+        ..Default::default()
+    });
     assert!(found.len() >= 2, "{found:?}");
-    assert!(found.iter().all(|finding| finding.nodes == ["node1"]), "{found:?}");
+    assert!(found.iter().all(|finding| finding.nodes().eq(["node1"])), "{found:?}");
 }
 
 #[test]
@@ -125,7 +121,7 @@ fn c05_reasons_of_calico_are_told_apart() {
         server could not find the requested resource";
     assert!(said("C05", gone).contains("custom resources of Calico were deleted"));
     assert!(
-        case("error killing pod: context deadline exceeded")
+        case("error killing pod: scene deadline exceeded")
             .found("C05")
             .is_empty()
     );
@@ -163,7 +159,7 @@ fn other_checks_explain_other_messages() {
         ("C05", "Multus: [shop/a/1]: error waiting for pod: Unauthorized"),
         (
             "C05",
-            "Multus: error getting k8s client: GetK8sClient: failed to get context for the kubeconfig \
+            "Multus: error getting k8s client: GetK8sClient: failed to get scene for the kubeconfig \
              /etc/cni/net.d/multus.d/multus.kubeconfig: no such file or directory",
         ),
         ("C08", "dial unix /run/multus/multus.sock: connect: connection refused"),
@@ -231,8 +227,8 @@ fn c15_the_address_in_the_kubeconfig_is_a_hint() {
             ..Identity::default()
         };
         let mut found = with_identity(message, identity).found("C15").into_iter();
-        let found = found.find(|finding| finding.nodes[0] == "node1");
-        found.and_then(|finding| finding.hint).unwrap_or_default()
+        let found = found.find(|finding| finding.is_on("node1"));
+        found.map(|finding| finding.hints.to_string()).unwrap_or_default()
     };
     assert!(hint(Some(false)).starts_with("the plugin connects to https://10.0.0.5:6443, not to the Service"));
     assert!(hint(Some(true)).starts_with("check kube-proxy"));
@@ -249,7 +245,7 @@ fn c15_is_over_when_the_node_connects_again() {
             ..Identity::default()
         };
         let found = with_identity(message, identity).found("C15");
-        assert_eq!(found.iter().any(|finding| finding.nodes[0] == "node1"), !connects);
+        assert_eq!(found.iter().any(|finding| finding.is_on("node1")), !connects);
     }
 }
 

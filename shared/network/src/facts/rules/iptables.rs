@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Chain, Endpoints, Entry, Rules, endpoint, endpoints_behind, protocol};
-use crate::{facts::Table, traffic::network};
+use crate::facts::{Table, traffic::network};
 
 /// These targets choose no endpoint of a ClusterIP.
 const ASIDE: [&str; 2] = ["KUBE-MARK-MASQ", "KUBE-NODEPORTS"];

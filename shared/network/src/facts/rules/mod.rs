@@ -14,13 +14,15 @@ use std::{
     net::{IpAddr, SocketAddr},
 };
 
+use serde::{Deserialize, Serialize};
+
 use crate::facts::Family;
 
 /// How many chains a packet passes at most, from that of its Service to that of an endpoint.
 const DEPTH: usize = 3;
 
 /// The rules of one mode.
-#[derive(Debug, Default, Clone)]
+#[derive(Debug, Default, Clone, Serialize, Deserialize)]
 pub struct Rules {
     by_address: BTreeMap<IpAddr, Vec<Entry>>,
     /// These have rules whose Service address is unread.
@@ -28,14 +30,15 @@ pub struct Rules {
 }
 
 /// A rule for the address of a Service. An `Option` is empty if that part is unread.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct Entry {
-    protocol: Option<&'static str>,
+    #[serde(deserialize_with = "upkeep::record::optional_word")]
+    protocol: Option<upkeep::record::Word>,
     port: Option<u16>,
     endpoints: Endpoints,
 }
 
-#[derive(Debug, Default, Clone, PartialEq, Eq)]
+#[derive(Debug, Default, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Endpoints {
     pub addresses: BTreeSet<IpAddr>,
     /// Whether there can be more.

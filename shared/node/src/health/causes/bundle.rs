@@ -1,16 +1,14 @@
 //! What a start of k3s would do to its data, and the files that it writes again at each start.
 
-use upkeep::{installer::Bundle, ui::command};
+use upkeep::{
+    hint::{Hints, on_node, say},
+    installer::Bundle,
+    ui::command,
+};
 
 use super::{Cause, credentials::latest};
 use crate::health::{
-    Reading, Repair,
-    case::Case,
-    chain::State,
-    parts::KUBELET,
-    reading::Entry,
-    settings::Setting,
-    steps::{on_node, remove},
+    Reading, Repair, case::Case, chain::State, components::KUBELET, reading::Entry, settings::Setting, steps::remove,
 };
 
 /// A server without its database would create an empty cluster. One that joins another server gets the data from there.
@@ -28,9 +26,8 @@ pub(crate) fn lost_data(case: &Case<'_>) -> Option<Cause> {
         node.entry(&node.in_data(database)?)?.defect()?;
     }
     let folder: String = node.in_data("server/db")?;
-    let hint: String = format!(
-        "a start would create an empty cluster, so mount its disk or restore that folder first; for the disks, {}",
-        on_node(&node.name, "lsblk -f; cat /etc/fstab")
+    let hint: Hints = on_node(&node.name, "lsblk -f; cat /etc/fstab").prefixed(
+        "a start would create an empty cluster, so mount its disk or restore that folder first; for the disks",
     );
     Some(Cause::new("lost-data", format!("{folder} has no database"), hint).about(&folder))
 }
@@ -41,14 +38,14 @@ pub(crate) fn pending_reset(case: &Case<'_>) -> Option<Cause> {
         .node
         .option("cluster-reset")
         .filter(|one| case.is_down() && one.value != "false")?;
-    let hint: String = format!("to remove it, {}", remove(case, &setting));
+    let hint: Hints = remove(case, &setting).prefixed("to remove it");
     Some(Cause::new("cluster-reset", "its settings still order a reset of etcd", hint).at(&setting))
 }
 
 /// A start writes the kubeconfigs again, and renews the certificates that have expired.
 pub(crate) fn own_files(case: &Case<'_>) -> Option<Cause> {
     let node: &Reading = case.node;
-    if !node.is_bundle(case.part) || case.is_down() {
+    if !node.is_bundle(case.component) || case.is_down() {
         return None;
     }
     let mut files: Vec<String> = vec![node.kubeconfig(KUBELET)?, node.in_data(Bundle::KUBELET_CERTIFICATE)?];
@@ -63,11 +60,8 @@ pub(crate) fn own_files(case: &Case<'_>) -> Option<Cause> {
             None => has_expired()?.then_some(("expired-certificate", file, "has expired")),
         }
     })?;
-    let unit: &str = case.part.name();
-    let hint: String = format!(
-        "a start writes it again; {}",
-        on_node(&node.name, &command("systemctl restart", [unit]))
-    );
+    let unit: &str = case.component.name();
+    let hint: Hints = say("a start writes it again").and(on_node(&node.name, command("systemctl restart", [unit])));
     let cause = Cause::new(id, format!("{file} {defect}"), hint).about(file);
     Some(cause.repaired_by(Some(Repair::Restart(unit.to_owned()))))
 }

@@ -1,18 +1,21 @@
 //! The cgroup driver of containerd 1.x. Since 1.31, the kubelet asks containerd 2 for its driver.
 
-use upkeep::ui::quoted;
+use upkeep::{
+    hint::{Hints, say},
+    ui::quoted,
+};
 
 use super::Cause;
 use crate::health::{
     Reading,
     case::Case,
     chain::State,
-    parts::Part,
+    components::NodeComponent,
     settings::Setting,
     steps::{editor, replace, then_restart, with_copy},
 };
 
-pub const CONTAINERD: Part = Part::Unit("containerd");
+pub const CONTAINERD: NodeComponent = NodeComponent::Unit("containerd");
 /// The tables of the runtimes, in version 2 of the file.
 const RUNTIMES: &str = r#"plugins."io.containerd.grpc.v1.cri".containerd.runtimes"#;
 const RUNC_V2: &str = "io.containerd.runc.v2";
@@ -54,11 +57,18 @@ fn runtime_in_conflict(node: &Reading) -> Option<&str> {
     if node.runtimes() != [CONTAINERD] || !has_v2() || !kubelet_uses_systemd(node) {
         return None;
     }
-    let mut version = node.ask("version", "containerd")?.split(' ');
-    if !version.any(|word| word.trim_start_matches('v').starts_with("1.")) {
+    if node.containerd_major()? != 1 {
         return None;
     }
     with_cgroupfs(node.ask("containerd", &node.configuration(CONTAINERD)?)?)
+}
+
+impl Reading {
+    /// The major version of containerd. `None`: the node has not reported one.
+    pub(super) fn containerd_major(&self) -> Option<u32> {
+        let mut words = self.ask("version", "containerd")?.split(' ');
+        words.find_map(|word| word.trim_start_matches('v').split_once('.')?.0.parse().ok())
+    }
 }
 
 pub(crate) fn drivers_differ(node: &Reading) -> bool {
@@ -66,7 +76,7 @@ pub(crate) fn drivers_differ(node: &Reading) -> bool {
 }
 
 /// The edit of a file that only disables the CRI, as that of Docker's package. Without that line, the driver is cgroupfs.
-pub(crate) fn instead_of_stub(case: &Case<'_>, file: &str) -> Option<String> {
+pub(crate) fn instead_of_stub(case: &Case<'_>, file: &str) -> Option<Hints> {
     let is_stub: bool = own_settings(case, file).all(|setting| setting.key == "disabled_plugins");
     (is_stub && kubelet_uses_systemd(case.node)).then(|| with_copy(case, file, DEFAULTS))
 }
@@ -82,14 +92,14 @@ pub(crate) fn without_other_symptom(case: &Case<'_>) -> Option<Cause> {
 
 /// A static pod can be down for many other reasons, so this comes last.
 pub(crate) fn behind_static_pod(case: &Case<'_>) -> Option<Cause> {
-    (case.part.is_pod() && case.is_down()).then(|| cause(case))?
+    (case.component.is_pod() && case.is_down()).then(|| cause(case))?
 }
 
 fn cause(case: &Case<'_>) -> Option<Cause> {
     let name: &str = runtime_in_conflict(case.node)?;
     let (runtime, file): (Case<'_>, String) = (case.about(CONTAINERD), case.node.configuration(CONTAINERD)?);
     let text: &str = "the cgroup driver of the kubelet is systemd, and that of containerd is cgroupfs";
-    let cause = |hint: String| Cause::new("cgroup-driver", text, hint);
+    let cause = |hint: Hints| Cause::new("cgroup-driver", text, hint);
     let lines: Vec<&Setting> = own_settings(&runtime, &file)
         .filter(|setting| setting.key == "SystemdCgroup")
         .collect();
@@ -101,7 +111,7 @@ fn cause(case: &Case<'_>) -> Option<Cause> {
     })
 }
 
-fn add_setting(case: &Case<'_>, file: &str, runtime: &str) -> String {
+fn add_setting(case: &Case<'_>, file: &str, runtime: &str) -> Hints {
     if !case.node.has(file) {
         let folder: &str = file.rsplit_once('/').unwrap_or_default().0;
         return then_restart(
@@ -119,9 +129,6 @@ fn add_setting(case: &Case<'_>, file: &str, runtime: &str) -> String {
     match instead_of_stub(case, file) {
         Some(hint) => hint,
         None if has_no_table && runtime == "runc" => with_copy(case, file, &append),
-        None => format!(
-            "set SystemdCgroup = true in [{RUNTIMES}.{runtime}.options]; {}",
-            editor(case, file, 1)
-        ),
+        None => say(format!("set SystemdCgroup = true in [{RUNTIMES}.{runtime}.options]")).and(editor(case, file, 1)),
     }
 }

@@ -3,6 +3,7 @@
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use jiff::Timestamp;
 use upkeep::{
+    hint::{Hints, run, say},
     installer::{Bundle, ETCD_SERVICE, Job},
     ssh::repair_command,
     tls::Shown,
@@ -12,7 +13,7 @@ use super::{Cause, names::inputs};
 use crate::health::{
     Reading, Repair,
     case::Case,
-    parts::{CA, KUBECONFIG, KUBELET},
+    components::{CA, KUBECONFIG, KUBELET},
     settings::last,
     steps::plugin,
 };
@@ -60,19 +61,19 @@ impl Reading {
     }
 }
 
-/// Those that the part reads, with their files.
+/// Those that the component reads, with their files.
 pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
     let node: &Reading = case.node;
     // A kubelet starts with any certificate for its own port.
-    let needed = inputs(node, case.part)
+    let needed = inputs(node, case.component)
         .into_iter()
-        .filter(|input| case.part.is_pod() || !input.setting.key.contains("tls"));
+        .filter(|input| case.component.is_pod() || !input.setting.key.contains("tls"));
     let files = needed
         .map(|input| input.path)
         .filter(|path| path.ends_with(".crt") || path.ends_with(".pem"));
     let files = files.chain(node.in_data(Bundle::KUBELET_CERTIFICATE).filter(|_| !case.is_down()));
     let named = files.filter_map(|path| latest(node.ask("certificates", &path)?.as_bytes()).map(|shown| (path, shown)));
-    let embedded = node.kubeconfig(case.part).and_then(|file| {
+    let embedded = node.kubeconfig(case.component).and_then(|file| {
         node.embedded(&file, "client-certificate-data")
             .map(|shown| (file, shown))
     });
@@ -83,20 +84,22 @@ pub fn expired(case: &Case<'_>) -> Option<Cause> {
     let (file, shown) = certificates(case)
         .into_iter()
         .find(|(_, shown)| shown.not_after < case.node.now())?;
-    let is_own: bool = case.part == KUBELET && shown.subject.starts_with("system:node:");
+    let is_own: bool = case.component == KUBELET && shown.subject.starts_with("system:node:");
     let text: &str = if is_own {
         "its client certificate has expired"
     } else {
         "a certificate has expired"
     };
-    let of_installer: Option<String> = file
+    let of_installer: Option<Hints> = file
         .starts_with(ETCD_SERVICE.certificates)
         .then(|| case.node.installer().hint(&[Job::RenewEtcd], &case.node.name))
         .flatten();
     let by_hand = || {
         (
             of_installer.unwrap_or_else(|| {
-                format!("replace {file}: the plugins issue only the certificates of kubeadm, and no CA")
+                say(format!(
+                    "replace {file}: the plugins issue only the certificates of kubeadm, and no CA"
+                ))
             }),
             None,
         )
@@ -118,7 +121,7 @@ pub fn expired(case: &Case<'_>) -> Option<Cause> {
 
 /// Whether a kubelet that runs has just been given a token for its certificate.
 pub(crate) fn is_requested(case: &Case<'_>) -> bool {
-    case.part == KUBELET
+    case.component == KUBELET
         && !case.is_down()
         && case
             .node
@@ -127,12 +130,12 @@ pub(crate) fn is_requested(case: &Case<'_>) -> bool {
 }
 
 /// How a plugin creates this file again. The key of a CA stays on its node.
-pub fn renewal(case: &Case<'_>, file: &str) -> Option<(String, Option<Repair>)> {
+pub fn renewal(case: &Case<'_>, file: &str) -> Option<(Hints, Option<Repair>)> {
     let node: &Reading = case.node;
-    let repair: String = format!("{} creates it", repair_command(&node.name));
-    let recover: String = format!(
-        "with the key of a valid CA on the node, {} issues it",
-        plugin("kubectl etcd-status", &["recover"])
+    let repair: Hints = run("to create it", repair_command(&node.name));
+    let recover: Hints = run(
+        "to issue it with the key of a valid CA on the node",
+        plugin("kubectl etcd-status", &["recover"]),
     );
     let usual: String = node.as_of_kubeadm(file);
     match usual.as_str() {

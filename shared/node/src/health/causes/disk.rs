@@ -1,6 +1,7 @@
 //! Disks that are full or read-only, and the images that can make room.
 
 use upkeep::{
+    hint::{Hints, on_node, run},
     installer::Bundle,
     ui::{human_bytes, quoted},
 };
@@ -11,9 +12,9 @@ use crate::{
         Reading, Repair, View,
         case::Case,
         chain::State,
+        components::{KUBELET, MANIFESTS},
         objects::{is_server_down, node_object, pod_fields},
-        parts::{KUBELET, MANIFESTS},
-        steps::{on_node, plugin},
+        steps::plugin,
         system::Disk,
     },
     images::{self, Image, Images, Pruning},
@@ -27,7 +28,10 @@ const LEAST_BYTES: u64 = 4 << 20;
 const LEAST_INODES: u64 = 16;
 
 fn image_folders(node: &Reading) -> Vec<String> {
-    let settings = node.runtimes().into_iter().flat_map(|part| node.settings(part));
+    let settings = node
+        .runtimes()
+        .into_iter()
+        .flat_map(|component| node.settings(component));
     let moved = settings.filter(|setting| ["root", "data-root"].contains(&setting.key.trim_start_matches('-')));
     moved
         .map(|setting| setting.value)
@@ -97,12 +101,13 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
         .then(|| unused_images(node, &pruning))
         .flatten()
         .unwrap_or_default();
-    let offer: String = match unused.is_empty() || pruning.is_allowed {
-        true => String::new(),
-        false => format!("{}; or ", pruning_step(node, &unused, &pruning)),
+    let offer: Hints = match unused.is_empty() || pruning.is_allowed {
+        true => Hints::default(),
+        false => pruning_step(node, &unused, &pruning),
     };
+    let or: &str = if offer.is_empty() { "" } else { "or " };
     let prune: Option<Repair> = (pruning.is_allowed && !unused.is_empty()).then_some(Repair::PruneImages(unused));
-    let usage = |flag: &str| on_node(&node.name, &format!("du -xS {flag} {mount} | sort -h | tail"));
+    let usage = |flag: &str| on_node(&node.name, format!("du -xS {flag} {mount} | sort -h | tail"));
     if needs_inodes(&disk) {
         let text: String = format!(
             "the disk at {mount} is full: {} of {} inodes are free",
@@ -112,7 +117,9 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
             Cause::new(
                 "full-disk",
                 text,
-                format!("{offer}delete files; to find them, {}", usage("--inodes")),
+                offer
+                    .and(format!("{or}delete files"))
+                    .and(usage("--inodes").prefixed("to find them")),
             )
             .of_host()
             .repaired_by(prune),
@@ -126,10 +133,9 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
     let cause = Cause::new(
         "full-disk",
         text,
-        format!(
-            "{offer}free space, or enlarge the disk; for its largest folders, {}",
-            usage("-h")
-        ),
+        offer
+            .and(format!("{or}free space, or enlarge the disk"))
+            .and(usage("-h").prefixed("for its largest folders")),
     );
     let largest = node
         .ask("largest", disk.mount)
@@ -146,21 +152,20 @@ pub fn full(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// The command that repairs this node and may remove images.
-fn pruning_step(own: &Reading, unused: &[Image], pruning: &Pruning) -> String {
+fn pruning_step(node: &Reading, unused: &[Image], pruning: &Pruning) -> Hints {
     let allowed = Pruning {
         is_allowed: true,
         ..pruning.clone()
     };
-    let (flags, node): (Vec<String>, String) = (allowed.flags(), format!("node/{}", own.name));
-    let (program, words): (&str, Vec<&str>) = match is_server_down(own) {
+    let (flags, object): (Vec<String>, String) = (allowed.flags(), format!("node/{}", node.name));
+    let (program, words): (&str, Vec<&str>) = match is_server_down(node) {
         true => ("kubectl etcd-status", vec!["recover"]),
-        false => ("kubectl evacuate", vec![&node, "--repair"]),
+        false => ("kubectl evacuate", vec![&object, "--repair"]),
     };
     let words: Vec<&str> = words.into_iter().chain(flags.iter().map(String::as_str)).collect();
-    format!(
-        "to remove {} that no pod uses now, run {}",
-        images::amount(unused),
-        plugin(program, &words)
+    run(
+        format!("to remove {} that no pod uses now", images::amount(unused)),
+        plugin(program, &words),
     )
 }
 
@@ -173,23 +178,23 @@ impl Reading {
 }
 
 /// Nothing if they cannot be judged. While the API server is down, the containers and the manifests show what is used.
-pub(crate) fn unused_images(own: &Reading, pruning: &Pruning) -> Option<Vec<Image>> {
-    let of_pods: Vec<(&str, &str)> = match is_server_down(own) {
+pub(crate) fn unused_images(node: &Reading, pruning: &Pruning) -> Option<Vec<Image>> {
+    let of_pods: Vec<(&str, &str)> = match is_server_down(node) {
         true => Vec::new(),
         false => {
             // After a drain, the images of its pods look unused.
-            node_object(own, &View::default()).filter(|node| node["spec"]["unschedulable"] != true)?;
-            pod_fields(own)?
+            node_object(node, &View::default()).filter(|object| object["spec"]["unschedulable"] != true)?;
+            pod_fields(node)?
         }
     };
-    let mut images: Images = own
+    let mut images: Images = node
         .images()
         .filter(|images| images.protects_pause(&Pruning::default()) && !images.used.is_empty())?;
-    let manifests: Vec<String> = own
+    let manifests: Vec<String> = node
         .folder(MANIFESTS)
         .map(|name| format!("{MANIFESTS}/{name}"))
         .collect();
-    let of_manifests = own
+    let of_manifests = node
         .settings_in(&manifests)
         .into_iter()
         .filter(|setting| setting.key == "image");

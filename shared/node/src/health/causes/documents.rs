@@ -1,24 +1,25 @@
 //! Manifests, configurations and kubeconfigs that are missing or invalid, or that refer to a name which they lack.
 
 use serde_json::Value;
+use upkeep::hint::Hints;
 
 use super::{Cause, lost::restore};
 use crate::health::{
     Link,
     case::Case,
-    parts::{KUBELET, MANIFESTS},
+    components::{KUBELET, MANIFESTS},
     settings::{Setting, is_typo},
     steps::{correct, editor, replace, sed},
 };
 
 pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
-    if !case.part.is_pod() || !case.is_down() || !case.node.has(&case.part.manifest()) {
+    if !case.component.is_pod() || !case.is_down() || !case.node.has(&case.component.manifest()) {
         return None;
     }
     let file: String = case.node.configuration(KUBELET)?;
     case.node.file(&file).filter(|text| !text.is_empty())?;
     let kubelet: Case<'_> = case.about(KUBELET);
-    let cause = |hint: String| {
+    let cause = |hint: Hints| {
         Cause::new(
             "manifest-folder",
             format!("the kubelet does not read {MANIFESTS}"),
@@ -28,7 +29,7 @@ pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
     if let Some(setting) = case.node.kubelet_setting("--pod-manifest-path", "staticPodPath") {
         let is_used: bool = case
             .node
-            .entry(&format!("{}/{}.yaml", setting.value, case.part.name()))?
+            .entry(&format!("{}/{}.yaml", setting.value, case.component.name()))?
             .defect()
             .is_none();
         return (!is_used).then(|| cause(replace(&kubelet, &setting, &setting.value, MANIFESTS)).at(&setting));
@@ -48,7 +49,7 @@ pub(crate) fn manifest_folder(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(crate) fn missing_manifest(case: &Case<'_>) -> Option<Cause> {
-    let file: String = (case.part.is_pod() && case.is_down()).then(|| case.part.manifest())?;
+    let file: String = (case.component.is_pod() && case.is_down()).then(|| case.component.manifest())?;
     let text: String = format!("{file} {}", case.node.entry(&file)?.defect()?);
     Some(
         Cause::new("missing-manifest", text, restore(case, &file))
@@ -64,7 +65,7 @@ pub fn empty_configuration(case: &Case<'_>) -> Option<Cause> {
     }
     let file: String = case
         .node
-        .configuration(case.part)
+        .configuration(case.component)
         .filter(|file| case.node.is_blank(file))?;
     let error: &String = case.errors().iter().find(|error| error.contains(&file))?;
     let cause = Cause::new("missing-file", format!("{file} is empty"), restore(case, &file));
@@ -73,16 +74,19 @@ pub fn empty_configuration(case: &Case<'_>) -> Option<Cause> {
 
 pub(crate) fn syntax(case: &Case<'_>) -> Option<Cause> {
     let node = case.node;
-    let manifest: Option<String> = case.part.is_pod().then(|| case.part.manifest());
+    let manifest: Option<String> = case.component.is_pod().then(|| case.component.manifest());
     let configuration: Option<String> = node
-        .configuration(case.part)
+        .configuration(case.component)
         .filter(|file| file.ends_with(".yaml") || file.ends_with(".json"));
     let mut files = manifest
         .into_iter()
         .chain(configuration)
         .chain(node.bundle_documents())
         .filter(|_| case.is_down())
-        .chain(node.kubeconfig(case.part).filter(|_| !node.is_bundle(case.part)));
+        .chain(
+            node.kubeconfig(case.component)
+                .filter(|_| !node.is_bundle(case.component)),
+        );
     files.find_map(|file| {
         let content: &str = node.file(&file).filter(|text| !text.trim().is_empty())?;
         let (format, line): (&str, usize) = match file.ends_with(".json") {
@@ -99,7 +103,7 @@ pub(crate) fn syntax(case: &Case<'_>) -> Option<Cause> {
         let cause = Cause::new(
             "syntax",
             format!("{file} is not valid {format}"),
-            format!("to edit it, {}", editor(case, &file, line)),
+            editor(case, &file, line).prefixed("to edit it"),
         );
         Some(
             cause
@@ -123,14 +127,14 @@ fn items(list: &Value) -> impl Iterator<Item = &Value> {
 }
 
 pub fn references(case: &Case<'_>) -> Option<Cause> {
-    let pod: Value = if case.part.is_pod() {
-        case.node.document(&case.part.manifest())
+    let pod: Value = if case.component.is_pod() {
+        case.node.document(&case.component.manifest())
     } else {
         Value::Null
     };
     let config: Value = case
         .node
-        .kubeconfig(case.part)
+        .kubeconfig(case.component)
         .map(|file| case.node.document(&file))
         .unwrap_or_default();
     let context: &Value = items(&config["contexts"])

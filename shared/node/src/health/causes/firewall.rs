@@ -3,11 +3,12 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
+use upkeep::hint::on_node;
 
 use super::{Cause, network::unreached};
 use crate::{
     firewall::{Block, Connection, End, Firewall, opening, rich_rule},
-    health::{Reading, case::Case, chain::State, parts::API_SERVER, steps::on_node},
+    health::{Reading, case::Case, chain::State, components::API_SERVER},
 };
 
 pub(crate) fn closed_port(case: &Case<'_>) -> Option<Cause> {
@@ -18,7 +19,7 @@ pub(crate) fn closed_port(case: &Case<'_>) -> Option<Cause> {
 
 /// Examines both ends of a connection from the node, or from the machine of the user to it.
 pub(crate) fn on_the_way(case: &Case<'_>, host: &str, port: u16) -> Option<Cause> {
-    let is_from_user: bool = case.part == API_SERVER && case.symptom.state == State::CutOff;
+    let is_from_user: bool = case.component == API_SERVER && case.symptom.state == State::CutOff;
     let is_local: bool = case.node.is_own(host) && !is_from_user;
     let server: Option<IpAddr> = host.parse().ok();
     let client: Option<IpAddr> = match (is_from_user, is_local) {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use upkeep::{
+    hint::{Hints, on_node},
     machine::DISABLE_FSTAB_SWAP,
     ui::{command, human_duration},
 };
@@ -11,8 +12,8 @@ use super::{Cause, credentials};
 use crate::health::{
     Link, Reading, Repair, Swap,
     case::Case,
-    parts::KUBELET,
-    steps::{on_node, replace, then_restart},
+    components::KUBELET,
+    steps::{replace, then_restart},
 };
 
 /// In seconds.
@@ -42,7 +43,7 @@ pub fn clock(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn name(case: &Case<'_>) -> Option<Cause> {
-    if case.part != KUBELET || case.symptom.link < Link::Access {
+    if case.component != KUBELET || case.symptom.link < Link::Access {
         return None;
     }
     let (now, registered) = (case.node.kubelet_name()?, case.node.registered_name()?);
@@ -64,7 +65,7 @@ pub fn name(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub fn swap(case: &Case<'_>) -> Option<Cause> {
-    if case.part != KUBELET || !case.is_down() {
+    if case.component != KUBELET || !case.is_down() {
         return None;
     }
     // A lost configuration can have allowed it.
@@ -73,14 +74,14 @@ pub fn swap(case: &Case<'_>) -> Option<Cause> {
     }
     let line: String =
         format!("swapoff -a; {DISABLE_FSTAB_SWAP}; systemctl mask swap.target; systemctl restart kubelet");
-    let hint: String = on_node(&case.node.name, &line);
+    let hint: Hints = on_node(&case.node.name, &line);
     match case.node.swap() {
         Swap::Harmless => None,
         Swap::Removable => Some(Cause::new("swap", "swap is on", hint).repaired_by(Some(Repair::SwapOff))),
         Swap::TooLarge => Some(Cause::new(
             "swap",
             "swap is on, and its content does not fit into memory",
-            format!("free memory; then {hint}"),
+            hint.prefixed("free memory; then"),
         )),
     }
 }

@@ -1,9 +1,12 @@
 //! Memory, conntrack and file systems. A state of the kernel is the finding, and a line of its log only says more.
 
-use upkeep::ui::{command, human_bytes};
+use upkeep::{
+    hint::{Hints, on_node, run, say},
+    ui::{command, human_bytes},
+};
 
 use super::Cause;
-use crate::health::{Reading, case::Case, chain::State, reading::seconds, steps::on_node};
+use crate::health::{Reading, case::Case, chain::State, reading::seconds};
 
 /// In KiB: the default threshold of the kubelet.
 const LEAST_MEMORY: u64 = 100 << 10;
@@ -47,30 +50,30 @@ fn last_kill(node: &Reading) -> Option<&str> {
 }
 
 pub fn memory(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.node;
-    let left: u64 = own.memory("MemAvailable")?;
+    let node: &Reading = case.node;
+    let left: u64 = node.memory("MemAvailable")?;
     let has_pressure: bool = case.symptom.state == State::MemoryPressure;
-    if left < LEAST_MEMORY || (has_pressure && left < own.memory("MemTotal")? / ENOUGH_MEMORY) {
-        return Some(with_line(lack(own, left), last_kill(own)).of_host());
+    if left < LEAST_MEMORY || (has_pressure && left < node.memory("MemTotal")? / ENOUGH_MEMORY) {
+        return Some(with_line(lack(node, left), last_kill(node)).of_host());
     }
-    let line: &str = has_pressure.then(|| last_kill(own))??;
-    let node: String = format!("node/{}", own.name);
+    let line: &str = has_pressure.then(|| last_kill(node))??;
+    let object: String = format!("node/{}", node.name);
     let wait: String = command(
         "kubectl wait --for=condition=MemoryPressure=false --timeout=6m",
-        [node.as_str()],
+        [object.as_str()],
     );
     let text: String = format!(
         "its memory had run out; {} are available again",
         human_bytes(left << 10)
     );
-    let hint: String = format!("the kubelet keeps that condition for five minutes: '{wait}'");
+    let hint: Hints = run("the kubelet keeps that condition for five minutes", &wait);
     Some(with_line(Cause::new("no-memory", text, hint), Some(line)).of_host())
 }
 
 fn lack(node: &Reading, left: u64) -> Cause {
     let text: String = format!("only {} of memory are available", human_bytes(left << 10));
-    let look: String = on_node(&node.name, "ps -eo rss,pid,unit,comm --sort=-rss | head");
-    let cause = Cause::new("no-memory", text, format!("for the largest processes, {look}"));
+    let look: Hints = on_node(&node.name, "ps -eo rss,pid,unit,comm --sort=-rss | head");
+    let cause = Cause::new("no-memory", text, look.prefixed("for the largest processes"));
     let words: Vec<&str> = node
         .ask("consumer", "")
         .unwrap_or_default()
@@ -91,9 +94,9 @@ fn lack(node: &Reading, left: u64) -> Cause {
     let has_most: bool = node.memory("MemTotal").is_some_and(|all| size > all / 3);
     match is_service && is_plain && has_most {
         true => {
-            let stop: String = on_node(&node.name, &format!("systemctl stop {unit}"));
+            let stop: Hints = on_node(&node.name, format!("systemctl stop {unit}"));
             Cause {
-                hint: format!("if you can do without that service, {stop}"),
+                hint: stop.prefixed("if you can do without that service"),
                 ..cause.showing(&line)
             }
         }
@@ -116,12 +119,12 @@ pub(crate) fn full_conntrack(node: &Reading) -> Option<(u32, u32, Option<&str>)>
 }
 
 /// The text and the hint for a full table of conntrack.
-pub fn full_table(node: &str, count: u32, most: u32) -> (String, String) {
+pub fn full_table(node: &str, count: u32, most: u32) -> (String, Hints) {
     let larger: u32 = most.saturating_mul(2).max(USUAL_TABLE);
-    let raise: String = on_node(node, &format!("sysctl -w net.netfilter.nf_conntrack_max={larger}"));
+    let raise: Hints = on_node(node, format!("sysctl -w net.netfilter.nf_conntrack_max={larger}"));
     (
         format!("its table of conntrack is full: {count} of {most} entries"),
-        format!("{raise}; to keep that, set conntrack.min in the configuration of kube-proxy"),
+        raise.and("to keep that, set conntrack.min in the configuration of kube-proxy"),
     )
 }
 
@@ -131,20 +134,15 @@ pub fn conntrack(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let (count, most, line) = full_conntrack(case.node)?;
-    let (text, hint): (String, String) = full_table(&case.node.name, count, most);
+    let (text, hint): (String, Hints) = full_table(&case.node.name, count, most);
     Some(with_line(Cause::new("full-conntrack", text, hint), line).of_host())
 }
 
 /// `mount` is quoted.
 pub fn read_only(node: &Reading, mount: &str, device: Option<&str>) -> Cause {
     let text: String = format!("the file system at {mount} is read-only");
-    let cause = |advice: &str, line: &str| {
-        Cause::new(
-            "read-only-disk",
-            &text,
-            format!("{advice} {}", on_node(&node.name, line)),
-        )
-    };
+    let cause =
+        |advice: &str, line: &str| Cause::new("read-only-disk", &text, say(advice).and(on_node(&node.name, line)));
     let lines: Vec<(i64, &str)> = log(node).unwrap_or_default();
     let about = |words: &[&str]| {
         let device: &str = device?;
@@ -165,13 +163,10 @@ pub fn read_only(node: &Reading, mount: &str, device: Option<&str>) -> Cause {
         && is_checked_at_boot(node, mount);
     let found: Cause = match error {
         Some(_) if boot_helps => cause(
-            "a boot runs fsck, which can ask questions on the console;",
+            "a boot runs fsck, which can ask questions on the console",
             "systemctl reboot",
         ),
-        _ => cause(
-            "check the disk before you mount it again;",
-            "journalctl -k -p err -n 20",
-        ),
+        _ => cause("check the disk before you mount it again", "journalctl -k -p err -n 20"),
     };
     with_line(found, error).of_host()
 }

@@ -1,6 +1,7 @@
 //! How a missing file returns: from a copy, from the settings of the cluster, or from another node.
 
 use upkeep::{
+    hint::{Hints, on_node, run, say},
     installer::Job,
     ui::{command, quoted},
 };
@@ -8,11 +9,11 @@ use upkeep::{
 use crate::health::{
     Reading,
     case::Case,
+    components::{API_SERVER, CONFIG, CONTROLLERS, ETCD, KUBECONFIG, KUBELET, MANIFESTS, NodeComponent},
     leads::translated,
-    parts::{API_SERVER, CONFIG, CONTROLLERS, ETCD, KUBECONFIG, KUBELET, MANIFESTS, Part},
     reading::Entry,
     settings::HIDDEN,
-    steps::{is_plain, on_node, then_restart},
+    steps::{is_plain, then_restart},
     stored::Stored,
     system::authority,
 };
@@ -28,7 +29,7 @@ const PARTICULAR: [&str; 7] = [
     "data-root",
 ];
 
-pub fn restore(case: &Case<'_>, path: &str) -> String {
+pub fn restore(case: &Case<'_>, path: &str) -> Hints {
     let node: &Reading = case.node;
     let (folder, name) = path.rsplit_once('/').unwrap_or_default();
     let places = [folder, "/etc/kubernetes", "/root"].into_iter();
@@ -43,38 +44,34 @@ pub fn restore(case: &Case<'_>, path: &str) -> String {
         copy != path && !is_ours(copy) && matches!(node.entry(copy), Some(Entry::File | Entry::Program))
     });
     if let Some(copy) = usable.max_by_key(|copy| node.changed(copy)) {
-        return format!(
-            "if {copy} is its copy, {}",
-            then_restart(case, &command("cp -p", [copy.as_str(), path]))
-        );
+        return then_restart(case, &command("cp -p", [copy.as_str(), path])).prefixed(format!("if {copy} is its copy"));
     }
     if path == CONFIG
         && let Some(stored) = Stored::read(node)
     {
-        return format!(
-            "to write it from the settings of the cluster, {}",
-            from_cluster(case, &stored)
-        );
+        return from_cluster(case, &stored).prefixed("to write it from the settings of the cluster");
     }
     let installer = node.installer();
     if [installer.kubelet_config, installer.kubelet_flags].contains(&path)
         && let Some(hint) = installer.hint(&[Job::Configure], &node.name)
     {
-        return format!("write it again {hint}");
+        return hint.prefixed("to write it again");
     }
     if folder == MANIFESTS {
         return manifest(case);
     }
-    from_peer(case, path).unwrap_or_else(|| match case.others.iter().find(|other| other.has(path)) {
-        Some(other) => format!(
-            "restore {path} from a backup or its package; node {} has such a file",
-            other.name
-        ),
-        None => format!("restore {path} from a backup or its package"),
+    from_peer(case, path).unwrap_or_else(|| {
+        say(match case.others.iter().find(|other| other.has(path)) {
+            Some(other) => format!(
+                "restore {path} from a backup or its package; node {} has such a file",
+                other.name
+            ),
+            None => format!("restore {path} from a backup or its package"),
+        })
     })
 }
 
-fn from_cluster(case: &Case<'_>, stored: &Stored) -> String {
+fn from_cluster(case: &Case<'_>, stored: &Stored) -> Hints {
     let map: String = format!("configmap/{}", stored.name);
     let additions = stored.additions.iter().filter(|(_, value)| is_plain(value));
     let edit: String = additions
@@ -86,24 +83,29 @@ fn from_cluster(case: &Case<'_>, stored: &Stored) -> String {
         return then_restart(case, &format!("f={CONFIG}; {}", get(&kubectl)));
     }
     let here: &str = &case.node.login;
-    format!(
-        "on this machine: 'f=$(mktemp) && {} && {here}install -m644 /dev/stdin {CONFIG} <$f && {here}systemctl restart kubelet'",
-        get(&command("kubectl get", [map.as_str()]))
+    run(
+        "on this machine",
+        format!(
+            "f=$(mktemp) && {} && {here}install -m644 /dev/stdin {CONFIG} <$f && {here}systemctl restart kubelet",
+            get(&command("kubectl get", [map.as_str()]))
+        ),
     )
 }
 
 /// Only for a file of a unit that has no secret, and nothing that belongs to the other node.
-fn from_peer(case: &Case<'_>, path: &str) -> Option<String> {
-    let Part::Unit(unit) = case.part else { return None };
+fn from_peer(case: &Case<'_>, path: &str) -> Option<Hints> {
+    let NodeComponent::Unit(unit) = case.component else {
+        return None;
+    };
     let peer: &Reading = case.peer()?;
-    let is_of_runtime: bool = case.part != KUBELET && peer.configuration(case.part).as_deref() == Some(path);
-    let is_of_systemd: bool = peer.start_files(case.part).iter().any(|file| file == path);
+    let is_of_runtime: bool = case.component != KUBELET && peer.configuration(case.component).as_deref() == Some(path);
+    let is_of_systemd: bool = peer.start_files(case.component).iter().any(|file| file == path);
     if (!is_of_runtime && !is_of_systemd) || quoted(path) != path {
         return None;
     }
     let content: &str = peer.file(path).filter(|content| !content.is_empty())?;
-    let is_general: bool =
-        !PARTICULAR.iter().any(|part| content.contains(part)) && translated(content, peer, case.node) == content;
+    let is_general: bool = !PARTICULAR.iter().any(|component| content.contains(component))
+        && translated(content, peer, case.node) == content;
     // Failed starts count against the next one.
     let prepare: String = match is_of_runtime {
         true => format!("reset-failed {unit}"),
@@ -111,42 +113,37 @@ fn from_peer(case: &Case<'_>, path: &str) -> Option<String> {
     };
     let (there, here) = (&peer.login, &case.node.login);
     is_general.then(|| {
-        format!(
-            "to copy it from node {}, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && \
-             {here}install -Dm644 /dev/stdin {path} <$f && \
-             {here}systemctl {prepare} && {here}systemctl restart {unit}'",
-            peer.name
-        )
+        run(format!("to copy it from node {}, on this machine", peer.name), format!("f=$(mktemp) && {there}cat {path} >$f && {here}install -Dm644 /dev/stdin {path} <$f && {here}systemctl {prepare} && {here}systemctl restart {unit}"))
     })
 }
 
-fn manifest(case: &Case<'_>) -> String {
-    let name: Option<&str> = case.part.name().strip_prefix("kube-");
+fn manifest(case: &Case<'_>) -> Hints {
+    let name: Option<&str> = case.component.name().strip_prefix("kube-");
     let phase: String = name.map_or("etcd local".to_owned(), |name| format!("control-plane {name}"));
     let write: String = format!("kubeadm init phase {phase}");
-    let step: String = match api_server_flags(case.node) {
-        _ if CONTROLLERS.contains(&case.part) => {
+    let step: Hints = match api_server_flags(case.node) {
+        _ if CONTROLLERS.contains(&case.component) => {
             let line: String = format!(
                 "f=$(mktemp) && kubectl --kubeconfig={KUBECONFIG} -n kube-system get configmap/kubeadm-config \
                  -o jsonpath={{.data.ClusterConfiguration}} >$f && {write} --config=$f"
             );
-            format!(
-                "to write one from the settings of the cluster, {}",
-                on_node(&case.node.name, &line)
-            )
+            on_node(&case.node.name, &line).prefixed("to write one from the settings of the cluster")
         }
-        Some(flags) if case.part == API_SERVER => format!(
-            "to write one that lacks your own flags, such as those for encryption and audits, {}",
-            on_node(&case.node.name, &command(&write, flags.iter().map(String::as_str)))
+        Some(flags) if case.component == API_SERVER => {
+            on_node(&case.node.name, command(&write, flags.iter().map(String::as_str)))
+                .prefixed("to write one that lacks your own flags, such as those for encryption and audits")
+        }
+        _ => run(
+            "to write one from the configuration of your cluster",
+            format!("{write} --config=FILE"),
         ),
-        _ => format!("'{write} --config=FILE' writes one from the configuration of your cluster"),
     };
-    format!("if recover finds no moved manifest: {step}")
+    step.prefixed("if recover finds no moved manifest")
 }
 
 /// The settings of the cluster cannot be read without an API server, but the controller manager has the main ones.
 fn api_server_flags(node: &Reading) -> Option<[String; 5]> {
-    let manager: Part = node.static_pods().contains(&ETCD).then_some(CONTROLLERS[0])?;
+    let manager: NodeComponent = node.static_pods().contains(&ETCD).then_some(CONTROLLERS[0])?;
     let image: String = node.setting(manager, "image")?.value;
     let (repository, version) = image.split_once("/kube-controller-manager:")?;
     let (address, port) = authority(&node.server(manager)?.value).filter(|(address, _)| node.is_own(address))?;

@@ -1,17 +1,22 @@
 //! What the errors of the last start say. They explain, and never choose a repair.
 
+use std::sync::LazyLock;
+
 use regex_lite::{Captures, Regex};
 use serde::Deserialize;
-use upkeep::ui::{command, quoted};
+use upkeep::{
+    hint::{Hints, on_node, run},
+    ui::{command, quoted},
+};
 
 use super::Cause;
 use crate::health::{
     case::Case,
     chain::State,
+    components::KUBELET,
     logs,
-    parts::KUBELET,
     settings::{HIDDEN, Setting, is_typo},
-    steps::{by_reference, correct, log_hint, on_node, plugin, remove, replace, then_restart},
+    steps::{by_reference, correct, log_hint, plugin, remove, replace, then_restart},
 };
 
 /// Parts of errors that name a server only because it is down.
@@ -57,8 +62,10 @@ enum Step {
     ForgetNode,
 }
 
-pub fn all() -> Vec<Message> {
-    serde_yaml::from_str(include_str!("messages.yaml")).unwrap_or_default()
+pub fn all() -> &'static [Message] {
+    static ALL: LazyLock<Vec<Message>> =
+        LazyLock::new(|| serde_yaml::from_str(include_str!("messages.yaml")).unwrap_or_default());
+    &ALL
 }
 
 pub fn known(case: &Case<'_>) -> Option<Cause> {
@@ -67,7 +74,7 @@ pub fn known(case: &Case<'_>) -> Option<Cause> {
 
 /// A kubelet that is stopped has no log that counts, but its program still checks flags.
 pub(crate) fn rejected_flag(case: &Case<'_>) -> Option<Cause> {
-    if case.part != KUBELET || !case.is_down() {
+    if case.component != KUBELET || !case.is_down() {
         return None;
     }
     let program: Setting = case
@@ -109,7 +116,7 @@ fn explain(case: &Case<'_>, errors: &[String]) -> Option<Cause> {
 }
 
 impl Message {
-    fn cause(&self, case: &Case<'_>, found: &Captures<'_>) -> Option<Cause> {
+    fn cause(&'static self, case: &Case<'_>, found: &Captures<'_>) -> Option<Cause> {
         let group = |name: &str| found.name(name).map(|group| group.as_str());
         let key: Option<&str> = self.key.as_deref().or(group("key"));
         let has_key = |setting: &Setting| {
@@ -131,27 +138,27 @@ impl Message {
             line.replace("KUBELET_CONFIG", &quoted(&case.node.kubelet_config()))
                 .replace("K3S_DATA/", &quoted(&case.node.in_data("").unwrap_or_default()))
         };
-        let of_k3s: Option<&Step> = self.on_k3s.as_ref().filter(|_| case.node.is_bundle(case.part));
-        let hint: String = match of_k3s.unwrap_or(&self.step) {
-            Step::Log => log_hint(case.node, case.part),
-            Step::ForgetNode => format!(
-                "if no other machine has the name {node}, let the server forget the old password: '{}'",
+        let of_k3s: Option<&Step> = self.on_k3s.as_ref().filter(|_| case.node.is_bundle(case.component));
+        let hint: Hints = match of_k3s.unwrap_or(&self.step) {
+            Step::Log => log_hint(case.node, case.component),
+            Step::ForgetNode => run(
+                format!("if no other machine has the name {node}, let the server forget the old password"),
                 command(
                     "kubectl delete",
-                    [&format!("secret/{node}.node-password.k3s"), "-n", "kube-system"]
-                )
+                    [&format!("secret/{node}.node-password.k3s"), "-n", "kube-system"],
+                ),
             ),
             Step::Remove => removal(case, setting?),
             Step::Correct => correct(case, setting?),
             Step::Default => match by_reference(case, setting?) {
                 Some(hint) => hint,
-                None => format!("to use the default instead, {}", remove(case, setting?)),
+                None => remove(case, setting?).prefixed("to use the default instead"),
             },
             Step::Set(value) => replace(case, setting?, &setting?.value, value),
             Step::Run(line) => then_restart(case, &filled(line)),
-            Step::Look(line) => on_node(node, &filled(line)),
-            Step::Evacuate(flag) => format!("run {}", plugin("kubectl evacuate", &[&format!("node/{node}"), flag])),
-            Step::Doctor => format!("run {}", plugin("kubectl cni-purge doctor", &[])),
+            Step::Look(line) => on_node(node, filled(line)),
+            Step::Evacuate(flag) => run("", plugin("kubectl evacuate", &[&format!("node/{node}"), flag])),
+            Step::Doctor => run("", plugin("kubectl cni-purge doctor", &[])),
         };
         let mut cause: Cause = setting
             .into_iter()
@@ -162,7 +169,7 @@ impl Message {
 }
 
 /// A misspelt setting is corrected instead. A node with an older package can still have a removed one.
-fn removal(case: &Case<'_>, setting: &Setting) -> String {
+fn removal(case: &Case<'_>, setting: &Setting) -> Hints {
     let mut differences = case
         .differences()
         .iter()
@@ -174,7 +181,7 @@ fn removal(case: &Case<'_>, setting: &Setting) -> String {
     });
     by_reference(case, setting)
         .filter(|_| is_misspelt)
-        .unwrap_or_else(|| format!("to remove it, {}", remove(case, setting)))
+        .unwrap_or_else(|| remove(case, setting).prefixed("to remove it"))
 }
 
 /// Whether a text has these characters as a whole word.

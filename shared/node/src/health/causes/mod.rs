@@ -18,6 +18,8 @@ pub mod rivals;
 mod spelling;
 mod units;
 
+use upkeep::hint::Hints;
+
 use super::{Link, Repair, case::Case, settings::Setting};
 
 /// Characters of a line of a log.
@@ -81,10 +83,10 @@ const RULES: &[Rule] = &[
 
 #[derive(Debug, Clone, Default)]
 pub struct Cause {
-    pub id: String,
+    pub id: &'static str,
     /// It follows "because". Empty if the symptom says it all.
     pub text: String,
-    pub hint: String,
+    pub hint: Hints,
     /// If it is earlier than that of the symptom.
     pub link: Option<Link>,
     pub file: Option<String>,
@@ -94,9 +96,9 @@ pub struct Cause {
 }
 
 impl Cause {
-    fn new(id: &str, text: impl Into<String>, hint: String) -> Self {
+    fn new(id: &'static str, text: impl Into<String>, hint: Hints) -> Self {
         Self {
-            id: id.to_owned(),
+            id,
             text: text.into(),
             hint,
             ..Self::default()

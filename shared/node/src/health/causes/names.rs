@@ -3,17 +3,20 @@
 use std::net::IpAddr;
 
 use serde_json::Value;
-use upkeep::ui::{command, quoted};
+use upkeep::{
+    hint::{Hints, on_node, say},
+    ui::{command, quoted},
+};
 
 use super::{Cause, credentials, lost::restore};
 use crate::health::{
     Link, Reading, Repair,
     case::Case,
     chain::State,
-    parts::{CA, CONFIG, KUBELET, Part},
+    components::{CA, CONFIG, KUBELET, NodeComponent},
     reading::Entry,
     settings::{Setting, is_typo},
-    steps::{by_reference, correct, editor, on_node, replace, similar_path, then_restart},
+    steps::{by_reference, correct, editor, replace, similar_path, then_restart},
     system::authority,
 };
 
@@ -35,7 +38,7 @@ const NEVER_EMPTY: [&str; 5] = [".crt", ".key", ".pem", ".pub", ".yaml"];
 /// Parts of keys with an address of the node itself.
 const OWN_ADDRESS: [&str; 4] = ["node-ip", "bind-address", "listen-", "BindAddress"];
 
-/// A file that a part reads.
+/// A file that a component reads.
 pub struct Input {
     pub setting: Setting,
     /// On the node.
@@ -44,11 +47,11 @@ pub struct Input {
 
 fn names_input(setting: &Setting) -> bool {
     let key: String = setting.key.to_ascii_lowercase();
-    READ.iter().any(|end| key.ends_with(end)) && !OPTIONAL.iter().any(|part| key.contains(part))
+    READ.iter().any(|end| key.ends_with(end)) && !OPTIONAL.iter().any(|component| key.contains(component))
 }
 
-pub fn inputs(node: &Reading, part: Part) -> Vec<Input> {
-    let all: Vec<Setting> = node.settings(part);
+pub fn inputs(node: &Reading, component: NodeComponent) -> Vec<Input> {
+    let all: Vec<Setting> = node.settings(component);
     let is_overridden =
         |at: usize| all[at].key != "EnvironmentFile" && all[at + 1..].iter().any(|later| later.key == all[at].key);
     let named = all
@@ -57,7 +60,7 @@ pub fn inputs(node: &Reading, part: Part) -> Vec<Input> {
         .filter(|(at, setting)| names_input(setting) && !is_overridden(*at));
     let each = named.filter_map(|(_, setting)| {
         Some(Input {
-            path: node.on_host(part, setting.path()?)?,
+            path: node.on_host(component, setting.path()?)?,
             setting: setting.clone(),
         })
     });
@@ -68,8 +71,8 @@ pub fn inputs(node: &Reading, part: Part) -> Vec<Input> {
 pub fn files(case: &Case<'_>) -> Option<Cause> {
     // A runtime starts without the files of its registries and handlers.
     let is_runtime_down: bool = case.symptom.link == Link::Runtime && case.is_down();
-    let lenient: Option<String> = case.node.configuration(case.part).filter(|_| is_runtime_down);
-    let needed = inputs(case.node, case.part)
+    let lenient: Option<String> = case.node.configuration(case.component).filter(|_| is_runtime_down);
+    let needed = inputs(case.node, case.component)
         .into_iter()
         .filter(|input| lenient.as_ref() != Some(&input.setting.file));
     let all = needed.filter_map(|input| missing(case, &input.setting, &input.path));
@@ -80,7 +83,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
     let is_program: bool = setting.key == "ExecStart";
     let defect: &str = match case.node.entry(path)? {
         Entry::File if is_program => {
-            let hint: String = then_restart(case, &command("chmod +x", [path]));
+            let hint: Hints = then_restart(case, &command("chmod +x", [path]));
             return Some(Cause::new("missing-file", format!("{path} is not executable"), hint).at(setting));
         }
         Entry::Empty
@@ -92,7 +95,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
         }
         entry => entry.defect()?,
     };
-    let cause = |hint: String| Cause::new("missing-file", format!("{path} {defect}"), hint).at(setting);
+    let cause = |hint: Hints| Cause::new("missing-file", format!("{path} {defect}"), hint).at(setting);
     if let Some((hint, repair)) = credentials::renewal(case, path) {
         return (!credentials::is_requested(case)).then(|| cause(hint).about(path).repaired_by(repair));
     }
@@ -106,7 +109,7 @@ fn missing(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Cause> {
 }
 
 /// The edit, if the setting is more likely wrong than the file.
-pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<String> {
+pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Option<Hints> {
     let installed = || {
         let found: &str = case.node.ask(
             "program",
@@ -123,22 +126,19 @@ pub(crate) fn other_path(case: &Case<'_>, setting: &Setting, path: &str) -> Opti
         .any(|one| one.actual.as_ref() == Some(setting) && one.usual.is_some());
     match similar.filter(|_| setting.value.contains(path)) {
         _ if has_reference => by_reference(case, setting),
-        Some(other) => Some(format!(
-            "{other} exists; to use it, {}",
-            replace(case, setting, path, &other)
-        )),
+        Some(other) => Some(replace(case, setting, path, &other).prefixed(format!("{other} exists; to use it"))),
         None => None,
     }
 }
 
 /// A flag of a static pod names a path in its container.
 pub fn volumes(case: &Case<'_>) -> Option<Cause> {
-    if !case.part.is_pod() || !case.is_down() {
+    if !case.component.is_pod() || !case.is_down() {
         return None;
     }
     let node: &Reading = case.node;
-    let pod: Value = node.document(&case.part.manifest());
-    let needed: Vec<Input> = inputs(node, case.part);
+    let pod: Value = node.document(&case.component.manifest());
+    let needed: Vec<Input> = inputs(node, case.component);
     let of_volume = pod["spec"]["volumes"].as_array()?.iter().find_map(|volume| {
         let path: &str = volume["hostPath"]["path"].as_str()?;
         let setting: &Setting = case.with_value("path", path)?;
@@ -173,10 +173,10 @@ fn unmounted(case: &Case<'_>) -> Option<Cause> {
         .find_map(|setting| {
             let path: &str = setting
                 .path()
-                .filter(|path| case.node.on_host(case.part, path).is_none())?;
+                .filter(|path| case.node.on_host(case.component, path).is_none())?;
             case.errors().iter().find(|line| line.contains(path))?;
             if case.node.entry(path)? == Entry::Missing {
-                let hint: String = other_path(case, setting, path).unwrap_or_else(|| correct(case, setting));
+                let hint: Hints = other_path(case, setting, path).unwrap_or_else(|| correct(case, setting));
                 return Some(Cause::new("missing-file", format!("{path} does not exist"), hint).at(setting));
             }
             let text: String = format!("no volume of its pod has {path}");
@@ -188,10 +188,11 @@ fn unmounted(case: &Case<'_>) -> Option<Cause> {
             Some(match typo {
                 Some(typo) => Cause::new("not-mounted", text, correct(case, typo)).at(typo),
                 None => {
-                    let hint: String = format!(
-                        "add a hostPath volume and a volumeMount for it; {}",
-                        editor(case, &setting.file, setting.line)
-                    );
+                    let hint: Hints = say("add a hostPath volume and a volumeMount for it").and(editor(
+                        case,
+                        &setting.file,
+                        setting.line,
+                    ));
                     Cause::new("not-mounted", text, hint).at(setting)
                 }
             })
@@ -200,15 +201,15 @@ fn unmounted(case: &Case<'_>) -> Option<Cause> {
 
 /// The runtime runs, and the socket of the kubelet does not exist.
 pub fn socket(case: &Case<'_>) -> Option<Cause> {
-    let (own, name) = (case.node, case.part.name());
+    let (node, name) = (case.node, case.component.name());
     if !["containerd", "crio", "cri-docker"].contains(&name) || case.symptom.state != State::Silent {
         return None;
     }
-    let wanted: &str = own
+    let wanted: &str = node
         .socket()
-        .filter(|socket| own.entry(socket) == Some(Entry::Missing))?;
+        .filter(|socket| node.entry(socket) == Some(Entry::Missing))?;
     let plain: &str = wanted.trim_start_matches("/var");
-    let cause = |hint: String| Cause::new("missing-socket", format!("the socket {wanted} does not exist"), hint);
+    let cause = |hint: Hints| Cause::new("missing-socket", format!("the socket {wanted} does not exist"), hint);
     let is_usual: bool = [
         "/run/containerd/containerd.sock",
         "/run/crio/crio.sock",
@@ -216,7 +217,7 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
     ]
     .contains(&plain);
     if !is_usual {
-        let setting: Setting = own.kubelet_setting("--container-runtime-endpoint", "containerRuntimeEndpoint")?;
+        let setting: Setting = node.kubelet_setting("--container-runtime-endpoint", "containerRuntimeEndpoint")?;
         let kubelet: Case<'_> = case.about(KUBELET);
         return Some(
             cause(other_path(&kubelet, &setting, wanted).unwrap_or_else(|| correct(&kubelet, &setting))).at(&setting),
@@ -229,7 +230,7 @@ pub fn socket(case: &Case<'_>) -> Option<Cause> {
     Some(
         match listens.filter(|setting| setting.value.trim_start_matches("/var") != plain) {
             Some(setting) => cause(replace(case, setting, &setting.value, plain)).at(setting),
-            None => cause(on_node(&own.name, &format!("systemctl restart {name}")))
+            None => cause(on_node(&node.name, format!("systemctl restart {name}")))
                 .repaired_by(Some(Repair::Restart(name.to_owned()))),
         },
     )
@@ -241,21 +242,26 @@ pub(crate) fn cni_folders(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let node: &Reading = case.node;
-    node.runtimes().pop().into_iter().chain([KUBELET]).find_map(|part| {
-        let case: Case<'_> = case.about(part);
-        case.settings.iter().find_map(|setting| {
-            let usual: &str = match setting.key.as_str() {
-                "conf_dir" | "network_dir" | "--cni-conf-dir" => "/etc/cni/net.d",
-                "bin_dir" | "bin_dirs" | "--cni-bin-dir" => "/opt/cni/bin",
-                _ => return None,
-            };
-            let named: &str = setting.path()?;
-            (node.ask("folder", named)?.is_empty() && node.folder(usual).next().is_some()).then(|| {
-                let text: String = format!("{part} looks for the CNI in {named}, and its files are in {usual}");
-                Cause::new("cni-folder", text, replace(&case, setting, named, usual)).at(setting)
+    node.runtimes()
+        .pop()
+        .into_iter()
+        .chain([KUBELET])
+        .find_map(|component| {
+            let case: Case<'_> = case.about(component);
+            case.settings.iter().find_map(|setting| {
+                let usual: &str = match setting.key.as_str() {
+                    "conf_dir" | "network_dir" | "--cni-conf-dir" => "/etc/cni/net.d",
+                    "bin_dir" | "bin_dirs" | "--cni-bin-dir" => "/opt/cni/bin",
+                    _ => return None,
+                };
+                let named: &str = setting.path()?;
+                (node.ask("folder", named)?.is_empty() && node.folder(usual).next().is_some()).then(|| {
+                    let text: String =
+                        format!("{component} looks for the CNI in {named}, and its files are in {usual}");
+                    Cause::new("cni-folder", text, replace(&case, setting, named, usual)).at(setting)
+                })
             })
         })
-    })
 }
 
 pub fn addresses(case: &Case<'_>) -> Option<Cause> {
@@ -264,12 +270,13 @@ pub fn addresses(case: &Case<'_>) -> Option<Cause> {
     }
     // A kubelet starts with a foreign address, and only fails to report it.
     let matters = |setting: &Setting| {
-        case.part.is_pod()
-            || case.node.is_bundle(case.part)
+        case.component.is_pod()
+            || case.node.is_bundle(case.component)
             || (setting.key == "--node-ip" && case.symptom.state == State::NotReporting)
     };
     let is_own = |setting: &&Setting| {
-        matters(setting) && (setting.key == "host" || OWN_ADDRESS.iter().any(|part| setting.key.contains(part)))
+        matters(setting)
+            && (setting.key == "host" || OWN_ADDRESS.iter().any(|component| setting.key.contains(component)))
     };
     case.settings.iter().filter(is_own).find_map(|setting| {
         let mut hosts = setting
@@ -279,15 +286,10 @@ pub fn addresses(case: &Case<'_>) -> Option<Cause> {
         let lost: String = hosts.find(|host| host.parse::<IpAddr>().is_ok() && !case.node.is_own(host))?;
         let now: String = case.node.main_address();
         let has_moved: bool = case.settings.iter().filter(|other| other.value.contains(&lost)).count() > 1;
-        let hint: String = match has_moved {
-            true => format!(
-"its certificates and its etcd member have {lost}, so make that its static address; if no other machine has it, this adds it until the next boot, {}",
-on_node(&case.node.name, &format!("ip addr add {lost} dev {} && systemctl restart {}", quoted(case.node.interface(&now)?), case.node.kubelet().name()))),
+        let hint: Hints = match has_moved {
+            true => on_node(&case.node.name, format!("ip addr add {lost} dev {} && systemctl restart {}", quoted(case.node.interface(&now)?), case.node.kubelet().name())).prefixed(format!("its certificates and its etcd member have {lost}, so make that its static address; if no other machine has it, this adds it until the next boot")),
             false if is_typo(&lost, "127.0.0.1") => replace(case, setting, &lost, "127.0.0.1"),
-            false => format!(
-                "give the node that address again; or to use {now}, {}",
-                replace(case, setting, &lost, &now)
-            ),
+            false => replace(case, setting, &lost, &now).prefixed(format!("give the node that address again; or to use {now}")),
         };
         Some(
             Cause::new(
@@ -310,10 +312,9 @@ pub fn interfaces(case: &Case<'_>) -> Option<Cause> {
     }
     let (address, wanted): (String, &str) = (node.main_address(), &setting.value);
     let other: &str = node.interface(&address)?;
-    let hint: String = format!(
-        "bring that interface up; or to use {other}, which has {address}, {}",
-        replace(case, &setting, wanted, other)
-    );
+    let hint: Hints = replace(case, &setting, wanted, other).prefixed(format!(
+        "bring that interface up; or to use {other}, which has {address}"
+    ));
     Some(
         Cause::new(
             "no-interface",

@@ -3,29 +3,30 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
+use upkeep::hint::{Hints, on_node, run, say};
 
 use super::{Cause, follow};
 use crate::health::{
     Reading,
     case::Case,
     chain::State,
-    parts::{API_SERVER, ETCD, KUBELET, Part},
+    components::{API_SERVER, ETCD, KUBELET, NodeComponent},
     settings::Setting,
-    steps::{correct, editor, on_node, plugin, replace},
+    steps::{correct, editor, plugin, replace},
     system::{Failure, Listener, authority},
 };
 
 pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
     let node: &Reading = case.node;
-    let mut wanted: Vec<(String, u16)> = match case.part {
+    let mut wanted: Vec<(String, u16)> = match case.component {
         KUBELET => {
             let port: Option<u16> = node
                 .kubelet_setting("--port", "port")
                 .and_then(|setting| setting.value.parse().ok());
             vec![("*".to_owned(), port.unwrap_or(10250))]
         }
-        part if node.is_bundle(part) => ports_of_bundle(node),
-        part => node.probes(part).iter().filter_map(|url| authority(url)).collect(),
+        component if node.is_bundle(component) => ports_of_bundle(node),
+        component => node.probes(component).iter().filter_map(|url| authority(url)).collect(),
     };
     let urls = case
         .settings
@@ -40,7 +41,7 @@ pub fn taken_port(case: &Case<'_>) -> Option<Cause> {
                 *port == open.port && (is_any(host) || is_any(open.address) || host == open.address)
             })
         })
-        .find(|open| !node.has_opened(case.part, open))?;
+        .find(|open| !node.has_opened(case.component, open))?;
     Some(used_by(node, &other))
 }
 
@@ -60,14 +61,12 @@ pub fn used_by(node: &Reading, other: &Listener<'_>) -> Cause {
         "{} (process {}) uses its port {}",
         other.program, other.process, other.port
     );
-    let hint: String = format!(
-        "stop that program; for its unit, {}",
-        on_node(&node.name, &format!("systemctl status {}", other.process))
-    );
+    let hint: Hints =
+        on_node(&node.name, format!("systemctl status {}", other.process)).prefixed("stop that program; for its unit");
     Cause::new("port-taken", text, hint)
 }
 
-/// The hosts and ports that the part needs, and that give no answer.
+/// The hosts and ports that the component needs, and that give no answer.
 pub fn unreached(case: &Case<'_>) -> Vec<(String, u16)> {
     let is_silent = |url: &&str| matches!(case.node.request(url), Some(Err(Failure::NoAnswer(_))));
     let servers = case.settings.iter().filter(|setting| setting.key == "--etcd-servers");
@@ -104,23 +103,27 @@ pub fn name(case: &Case<'_>) -> Option<Cause> {
 
 /// A server that is down looks the same, so another URL has to answer.
 pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
-    let own: &Reading = case.node;
-    let (setting, server): (Setting, Part) = match case.part {
+    let node: &Reading = case.node;
+    let (setting, server): (Setting, NodeComponent) = match case.component {
         API_SERVER => (
-            own.setting(API_SERVER, "--etcd-servers")
+            node.setting(API_SERVER, "--etcd-servers")
                 .filter(|one| !one.value.contains(','))?,
             ETCD,
         ),
-        part => (
-            own.upstream(part).filter(|_| case.symptom.state == State::CutOff)?,
+        component => (
+            node.upstream(component)
+                .filter(|_| case.symptom.state == State::CutOff)?,
             API_SERVER,
         ),
     };
     let (host, port) = authority(&setting.value).filter(|wanted| unreached(case).contains(wanted))?;
-    let holder: &Reading = [own].into_iter().chain(case.others).find(|node| node.is_own(&host))?;
+    let holder: &Reading = [node]
+        .into_iter()
+        .chain(case.others)
+        .find(|object| object.is_own(&host))?;
     // A load balancer on the same machine, which other clients use too, can be down.
     let clients = case.others.iter().filter_map(|other| other.server(KUBELET));
-    let of_admin: Vec<Setting> = own.settings_in(&["/etc/kubernetes/admin.conf".to_owned()]);
+    let of_admin: Vec<Setting> = node.settings_in(&["/etc/kubernetes/admin.conf".to_owned()]);
     if server != ETCD && clients.chain(of_admin).any(|other| other.value == setting.value) {
         return None;
     }
@@ -137,7 +140,7 @@ pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
         .listeners()
         .find(|open| open.port == right && right != port && open.program == server.program())?;
     let text: String = format!("{server} on node {} listens on port {right}, not {port}", holder.name);
-    let hint: String = replace(case, &setting, &format!(":{port}"), &format!(":{right}"));
+    let hint: Hints = replace(case, &setting, &format!(":{port}"), &format!(":{right}"));
     Some(
         Cause::new("wrong-server", text, hint)
             .at(&setting)
@@ -147,7 +150,7 @@ pub(crate) fn wrong_server(case: &Case<'_>) -> Option<Cause> {
 
 /// Another kubelet uses a server that answers here. The own one can be down, so the hint says both.
 pub fn other_server(case: &Case<'_>) -> Option<Cause> {
-    if case.part != case.node.kubelet() || case.symptom.state != State::CutOff {
+    if case.component != case.node.kubelet() || case.symptom.state != State::CutOff {
         return None;
     }
     let (setting, peer): (Setting, &Reading) = (case.node.upstream(KUBELET)?, case.peer()?);
@@ -156,10 +159,8 @@ pub fn other_server(case: &Case<'_>) -> Option<Cause> {
     let usual: String = peer.upstream(KUBELET)?.value;
     case.node.request(&format!("{usual}/livez"))?.ok()?;
     let text: String = format!("its server does not answer, while {usual} of node {} does", peer.name);
-    let hint: String = format!(
-        "start that server; or to use the other one, {}",
-        replace(case, &setting, &setting.value, &usual)
-    );
+    let hint: Hints =
+        replace(case, &setting, &setting.value, &usual).prefixed("start that server; or to use the other one");
     Some(Cause::new("wrong-server", text, hint).at(&setting))
 }
 
@@ -174,15 +175,15 @@ pub(crate) fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
     {
         return None;
     }
-    let hint: String = match case.node.static_pods().contains(&ETCD) {
+    let hint: Hints = match case.node.static_pods().contains(&ETCD) {
         true if case.node.probes(ETCD).is_empty() || setting.value.contains("//127.0.0.1:2379") => return None,
         true => correct(case, setting),
         false => {
             let hosts = setting.value.split(',').filter_map(authority);
             let flags: Vec<String> = hosts.map(|(host, _)| format!("--ssh-host={host}={host}")).collect();
-            format!(
-                "to examine those machines: {}",
-                plugin("kubectl etcd-status", &Vec::from_iter(flags.iter().map(String::as_str)))
+            run(
+                "to examine those machines",
+                plugin("kubectl etcd-status", &Vec::from_iter(flags.iter().map(String::as_str))),
             )
         }
     };
@@ -190,10 +191,10 @@ pub(crate) fn silent_etcd(case: &Case<'_>) -> Option<Cause> {
 }
 
 /// The setting that sends the requests of a unit to its API server through a proxy.
-pub(crate) fn proxy_of(node: &Reading, part: Part) -> Option<Setting> {
-    let (host, _) = authority(&node.upstream(part)?.value)
+pub(crate) fn proxy_of(node: &Reading, component: NodeComponent) -> Option<Setting> {
+    let (host, _) = authority(&node.upstream(component)?.value)
         .filter(|(host, _)| !["127.0.0.1", "localhost"].contains(&host.as_str()))?;
-    let settings: Vec<Setting> = node.settings_in(&node.start_files(part));
+    let settings: Vec<Setting> = node.settings_in(&node.start_files(component));
     let value = |setting: &Setting, name: &str| {
         let text: String = setting.text.to_ascii_lowercase();
         Some(
@@ -216,11 +217,11 @@ pub(crate) fn proxy_of(node: &Reading, part: Part) -> Option<Setting> {
 }
 
 pub fn proxy(case: &Case<'_>) -> Option<Cause> {
-    let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.part);
+    let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.component);
     let setting: Setting =
-        proxy_of(case.node, case.part).filter(|_| waits || case.symptom.state == State::NotReporting)?;
+        proxy_of(case.node, case.component).filter(|_| waits || case.symptom.state == State::NotReporting)?;
     case.node.process(KUBELET).filter(|process| process.age > 20)?;
-    let (host, _) = authority(&case.node.upstream(case.part)?.value)?;
-    let hint: String = format!("add {host} to NO_PROXY; {}", editor(case, &setting.file, setting.line));
+    let (host, _) = authority(&case.node.upstream(case.component)?.value)?;
+    let hint: Hints = say(format!("add {host} to NO_PROXY")).and(editor(case, &setting.file, setting.line));
     Some(Cause::new("proxy", "it sends its requests for the API server to a proxy", hint).at(&setting))
 }

@@ -2,14 +2,11 @@
 
 use std::net::IpAddr;
 
+use upkeep::hint::{Hints, on_node, say};
+
 use super::{Cause, lost::restore, names::other_path};
 use crate::health::{
-    Link, Reading,
-    case::Case,
-    parts::KUBELET,
-    reading::Entry,
-    settings::Setting,
-    steps::{on_node, replace},
+    Link, Reading, case::Case, components::KUBELET, reading::Entry, settings::Setting, steps::replace,
 };
 
 pub const DEFAULT: &str = "/etc/resolv.conf";
@@ -42,7 +39,7 @@ pub fn lost_resolver(node: &Reading) -> Option<Lost> {
 
 pub(crate) fn missing_file(case: &Case<'_>) -> Option<Cause> {
     let needs_sandbox: bool =
-        [Link::Host, Link::PodNetwork].contains(&case.symptom.link) || (case.part.is_pod() && case.is_down());
+        [Link::Host, Link::PodNetwork].contains(&case.symptom.link) || (case.component.is_pod() && case.is_down());
     if !needs_sandbox {
         return None;
     }
@@ -52,13 +49,13 @@ pub(crate) fn missing_file(case: &Case<'_>) -> Option<Cause> {
     Some(lost.setting.iter().fold(cause, Cause::at).about(&lost.path))
 }
 
-fn step(kubelet: &Case<'_>, Lost { setting, path }: &Lost) -> String {
+fn step(kubelet: &Case<'_>, Lost { setting, path }: &Lost) -> Hints {
     let node: &Reading = kubelet.node;
     // In a pod, a loopback address is that pod itself.
     let usual: Vec<IpAddr> = node.name_servers(DEFAULT);
     let is_usable: bool = !usual.is_empty() && !usual.iter().any(IpAddr::is_loopback);
     let by_setting = setting.as_ref().and_then(|setting| {
-        let by_default = || format!("to use {DEFAULT}, {}", replace(kubelet, setting, path, DEFAULT));
+        let by_default = || replace(kubelet, setting, path, DEFAULT).prefixed(format!("to use {DEFAULT}"));
         other_path(kubelet, setting, path).or_else(|| is_usable.then(by_default))
     });
     by_setting
@@ -68,18 +65,18 @@ fn step(kubelet: &Case<'_>, Lost { setting, path }: &Lost) -> String {
 }
 
 /// The step for a file that systemd-resolved would write.
-pub(crate) fn start_resolved(node: &Reading, path: &str) -> Option<String> {
+pub(crate) fn start_resolved(node: &Reading, path: &str) -> Option<Hints> {
     let is_its_file: bool = node.ask("real", path)?.starts_with("/run/systemd/resolve/");
     let is_stopped: bool = node
         .unit(RESOLVED)
         .is_some_and(|unit| unit.exists() && !unit.is_active());
     let line: String = format!("systemctl enable --now {RESOLVED}");
     (is_its_file && is_stopped)
-        .then(|| format!("{RESOLVED} writes it, and does not run; {}", on_node(&node.name, &line)))
+        .then(|| say(format!("{RESOLVED} writes it, and does not run")).and(on_node(&node.name, &line)))
 }
 
 /// The step that gives a file the name servers of another node, if it has none of them. A copy keeps the old content.
-pub(crate) fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
+pub(crate) fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<Hints> {
     let own: Vec<IpAddr> = case.node.name_servers(path);
     case.node.file(path).filter(|_| upkeep::ui::quoted(path) == path)?;
     case.others.iter().find_map(|peer| {
@@ -91,6 +88,6 @@ pub(crate) fn servers_of_peer(case: &Case<'_>, path: &str) -> Option<String> {
         let line: String = format!(
             "f={path}; mkdir -p ${{f%/*}}; cp $f /root/resolv.conf.$(date +%s); printf \"nameserver %s\\n\" {servers} >$f"
         );
-        Some(format!("to use the name servers of node {}, {}", peer.name, on_node(&case.node.name, &line)))
+        Some(on_node(&case.node.name, &line).prefixed(format!("to use the name servers of node {}", peer.name)))
     })
 }

@@ -1,14 +1,14 @@
 //! A second manifest of a static pod. The kubelet reads each file in its folder, also `NAME.yaml.bak`, and runs only one.
 
 use serde_json::Value;
-use upkeep::ui::quoted;
+use upkeep::{hint::Hints, ui::quoted};
 
 use super::{Cause, messages::has_word};
 use crate::health::{
     Reading,
     case::Case,
+    components::{MANIFESTS, NodeComponent},
     leads::{Difference, compare},
-    parts::{MANIFESTS, Part},
     settings::Setting,
     steps::{is_plain, then_restart},
 };
@@ -17,8 +17,8 @@ use crate::health::{
 const MOST: usize = 40;
 
 /// The other files that define the same pod with other settings, and those differences.
-pub fn rivals(node: &Reading, part: Part) -> Vec<(String, Vec<Difference>)> {
-    let manifest: String = part.manifest();
+pub fn rivals(node: &Reading, component: NodeComponent) -> Vec<(String, Vec<Difference>)> {
+    let manifest: String = component.manifest();
     let identity = |file: &str| {
         let pod: Value = node.document(file);
         Some((
@@ -37,7 +37,7 @@ pub fn rivals(node: &Reading, part: Part) -> Vec<(String, Vec<Difference>)> {
             &file,
             node.file(&file)?,
             node.file(&manifest)?,
-            &format!("{}.yaml", part.name()),
+            &format!("{}.yaml", component.name()),
         );
         (!differences.is_empty()).then_some((file, differences))
     });
@@ -55,14 +55,14 @@ pub fn removal(file: &str) -> String {
 }
 
 pub(crate) fn second_manifest(case: &Case<'_>) -> Option<Cause> {
-    if !case.part.is_pod() {
+    if !case.component.is_pod() {
         return None;
     }
-    let all: Vec<(String, Vec<Difference>)> = rivals(case.node, case.part);
+    let all: Vec<(String, Vec<Difference>)> = rivals(case.node, case.component);
     let (file, differences) = all.first()?;
     let arguments: Option<&str> = case
         .node
-        .process(case.part)
+        .process(case.component)
         .and_then(|process| case.node.ask("arguments", &process.id.to_string()));
     let in_use: Vec<&str> = arguments
         .into_iter()
@@ -75,13 +75,13 @@ pub(crate) fn second_manifest(case: &Case<'_>) -> Option<Cause> {
         .iter()
         .any(|one| shows(&in_use, one.usual.as_ref(), one.actual.as_ref()));
     let text: String = match of_rival {
-        Some(_) => format!("the kubelet runs {file} instead of {}.yaml", case.part.name()),
+        Some(_) => format!("the kubelet runs {file} instead of {}.yaml", case.component.name()),
         // The other rules examine that file.
         None if runs_manifest => return None,
         None => format!("the kubelet also reads {file}, which defines the same pod with other settings"),
     };
     let lines: Vec<String> = all.iter().map(|(file, _)| removal(file)).collect();
-    let hint: String = then_restart(case, &lines.join(" && "));
+    let hint: Hints = then_restart(case, &lines.join(" && "));
     let evidence: String = of_rival.or(differences.first())?.text();
     Some(Cause::new("second-manifest", text, hint).showing(&evidence).about(file))
 }

@@ -1,10 +1,12 @@
 //! Names that are one character away from the right one. systemd and the readers of kubeconfigs ignore them without an error.
 
+use upkeep::hint::Hints;
+
 use super::Cause;
 use crate::health::{
     case::Case,
     chain::State,
-    parts::FLAGS,
+    components::FLAGS,
     settings::{Setting, is_typo},
     steps::{correct, replace, sed},
 };
@@ -45,19 +47,19 @@ fn meant(word: &str, known: &[&'static str]) -> Option<&'static str> {
     known.iter().copied().find(is_near).filter(|_| !known.contains(&word))
 }
 
-fn cause(wrong: &str, right: &str, hint: String) -> Cause {
+fn cause(wrong: &str, right: &str, hint: Hints) -> Cause {
     Cause::new("misspelt", format!("a setting has {wrong} instead of {right}"), hint)
 }
 
 pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
     // A bundle waits for ever instead of an exit.
-    let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.part);
+    let waits: bool = case.symptom.state == State::Starting && case.node.is_bundle(case.component);
     let fails: bool = matches!(case.symptom.state, State::Down | State::Stopped | State::IgnoresCni);
-    if case.part.is_pod() || (!fails && !waits) {
+    if case.component.is_pod() || (!fails && !waits) {
         return None;
     }
     case.node
-        .settings_in(&case.node.start_files(case.part))
+        .settings_in(&case.node.start_files(case.component))
         .into_iter()
         .find_map(|setting| {
             let line: &str = case.node.file(&setting.file)?.lines().nth(setting.line - 1)?;
@@ -75,11 +77,11 @@ pub(crate) fn in_unit(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
-    if !matches!(case.symptom.state, State::Down | State::Rejected) || case.node.is_bundle(case.part) {
+    if !matches!(case.symptom.state, State::Down | State::Rejected) || case.node.is_bundle(case.component) {
         return None;
     }
     case.node
-        .settings_in(case.node.kubeconfig(case.part).as_slice())
+        .settings_in(case.node.kubeconfig(case.component).as_slice())
         .iter()
         .find_map(|setting| {
             let right: &str = meant(&setting.key, &OF_KUBECONFIG)?;
@@ -93,7 +95,7 @@ pub(crate) fn in_kubeconfig(case: &Case<'_>) -> Option<Cause> {
 
 /// An unknown flag ends each static pod. The kubelet can take a minute until it tries, and so until a log says that.
 pub(crate) fn of_flag(case: &Case<'_>) -> Option<Cause> {
-    if !case.part.is_pod() || !case.is_down() {
+    if !case.component.is_pod() || !case.is_down() {
         return None;
     }
     case.differences().iter().find_map(|one| {

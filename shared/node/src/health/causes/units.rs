@@ -1,25 +1,27 @@
 //! The states of units, and what the kubelet and its runtime have to agree on.
 
+use upkeep::hint::{Hints, on_node, run, say};
+
 use super::{Cause, cgroups, lost::restore, spelling};
 use crate::health::{
     Link, Repair,
     case::Case,
     chain::State,
-    parts::{FLAGS, KUBECONFIG, KUBELET, Part},
+    components::{FLAGS, KUBECONFIG, KUBELET, NodeComponent},
     reading::Entry,
     settings::Setting,
-    steps::{correct, editor, on_node, plugin, replace, sed, then_restart},
+    steps::{correct, editor, plugin, replace, sed, then_restart},
 };
 
 pub fn frozen(case: &Case<'_>) -> Option<Cause> {
     let State::Frozen(process) = case.symptom.state else {
         return None;
     };
-    let hint: String = on_node(&case.node.name, &format!("kill -CONT {process}"));
+    let hint: Hints = on_node(&case.node.name, format!("kill -CONT {process}"));
     let cause = Cause::new("frozen", format!("a signal has stopped its process {process}"), hint);
     Some(
         cause
-            .repaired_by(Some(Repair::Resume(case.part.name(), process)))
+            .repaired_by(Some(Repair::Resume(case.component.name(), process)))
             .until_join(),
     )
 }
@@ -28,22 +30,25 @@ pub fn stopped(case: &Case<'_>) -> Option<Cause> {
     if case.symptom.state != State::Stopped {
         return None;
     }
-    let name: &str = case.part.name();
+    let name: &str = case.component.name();
     let cause = Cause::new(
         "stopped",
         "",
-        on_node(&case.node.name, &format!("systemctl start {name}")),
+        on_node(&case.node.name, format!("systemctl start {name}")),
     );
     Some(cause.repaired_by(Some(Repair::Start(name.to_owned()))).until_join())
 }
 
 pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
-    let (Part::Unit(name), true) = (case.part, case.is_down()) else {
+    let (NodeComponent::Unit(name), true) = (case.component, case.is_down()) else {
         return None;
     };
     let unit = case.node.unit(name)?;
     let file: &str = unit.get("FragmentPath");
-    let install: String = format!("install the package of {name} again on node {}", case.node.name);
+    let install: Hints = say(format!(
+        "install the package of {name} again on node {}",
+        case.node.name
+    ));
     Some(match unit.get("LoadState") {
         "loaded" => return None,
         "not-found" => {
@@ -64,12 +69,12 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
             then_restart(case, &format!("systemctl unmask {name}")),
         ),
         _ => spelling::in_unit(case).unwrap_or_else(|| {
-            let cause = |hint: String| Cause::new("invalid-unit", "systemd rejects its unit", hint);
+            let cause = |hint: Hints| Cause::new("invalid-unit", "systemd rejects its unit", hint);
             match case.differences().first().and_then(|one| one.actual.as_ref()) {
                 Some(setting) => cause(correct(case, setting)).at(setting),
                 None => cause(on_node(
                     &case.node.name,
-                    &format!("systemd-analyze verify {name}.service"),
+                    format!("systemd-analyze verify {name}.service"),
                 )),
             }
         }),
@@ -97,8 +102,8 @@ pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
         .into_iter()
         .chain(of_peer)
         .find(|file| file.ends_with("/10-kubeadm.conf"));
-    let hint: String = known.map_or_else(
-        || format!("install the package kubeadm again on node {}", case.node.name),
+    let hint: Hints = known.map_or_else(
+        || say(format!("install the package kubeadm again on node {}", case.node.name)),
         |file| restore(&case.about(KUBELET), &file),
     );
     Some(Cause::new(
@@ -110,7 +115,7 @@ pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
 
 pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
     let node = case.node;
-    let is_reset: bool = case.part == KUBELET
+    let is_reset: bool = case.component == KUBELET
         && [&node.kubelet_config(), KUBECONFIG]
             .iter()
             .all(|file| node.entry(file) == Some(Entry::Missing));
@@ -118,9 +123,9 @@ pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
     // A join needs the program too.
     node.setting(KUBELET, "ExecStart")
         .filter(|start| node.has(&start.value))?;
-    let hint: String = format!(
-        "to join it: {}",
-        plugin("kubectl evacuate", &[&format!("node/{}", node.name), "--rejoin"])
+    let hint: Hints = run(
+        "to join it",
+        plugin("kubectl evacuate", &[&format!("node/{}", node.name), "--rejoin"]),
     );
     Some(
         Cause::new(
@@ -134,7 +139,7 @@ pub(crate) fn not_joined(case: &Case<'_>) -> Option<Cause> {
 
 /// The unit ignores a missing file.
 pub(crate) fn lost_flags(case: &Case<'_>) -> Option<Cause> {
-    if case.part != KUBELET || !matches!(case.symptom.state, State::Down | State::IgnoresCni) {
+    if case.component != KUBELET || !matches!(case.symptom.state, State::Down | State::IgnoresCni) {
         return None;
     }
     case.with_value("EnvironmentFile", &format!("-{FLAGS}"))?;
@@ -148,14 +153,14 @@ pub(crate) fn lost_flags(case: &Case<'_>) -> Option<Cause> {
 
 /// Docker's package of containerd has this setting.
 pub(crate) fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
-    if case.part.name() != "containerd" || case.symptom.state != State::Silent {
+    if case.component.name() != "containerd" || case.symptom.state != State::Silent {
         return None;
     }
     let setting: &Setting = case
         .settings
         .iter()
         .find(|setting| setting.key == "disabled_plugins" && setting.value.contains("cri"))?;
-    let hint: String = match setting.value.contains(',') {
+    let hint: Hints = match setting.value.contains(',') {
         true => editor(case, &setting.file, setting.line),
         false => cgroups::instead_of_stub(case, &setting.file)
             .unwrap_or_else(|| sed(case, &setting.file, &format!("{}s/^/#/", setting.line))),
@@ -165,8 +170,8 @@ pub(crate) fn disabled_cri(case: &Case<'_>) -> Option<Cause> {
 
 /// The hint changes the kubelet, because a restart of Docker ends its containers.
 pub fn cgroup_driver(case: &Case<'_>) -> Option<Cause> {
-    let docker = Part::Unit("docker");
-    if case.part != KUBELET || !case.is_down() || case.node.runtimes().last() != Some(&docker) {
+    let docker = NodeComponent::Unit("docker");
+    if case.component != KUBELET || !case.is_down() || case.node.runtimes().last() != Some(&docker) {
         return None;
     }
     case.node.process(docker)?;

@@ -12,7 +12,7 @@ fn hint(error: &str, own: &[(&str, &str)], usual: &[(&str, &str)], speaker: Spea
             .fold(node, |node, (question, answer)| node.set(question, answer))
             .own
     };
-    follow(&with(own), &[with(usual)], error, speaker).map(|cause| cause.hint)
+    follow(&with(own), &[with(usual)], error, speaker).map(|cause| cause.hint.to_string())
 }
 
 #[test]

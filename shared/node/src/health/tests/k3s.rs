@@ -25,7 +25,8 @@ fn a_wrong_flag_gets_its_line_and_no_start() {
     let fault: Fault = server().fault();
     assert!(fault.text().contains("config.yaml:14: - insecure-port=0"), "{fault:?}");
     assert!(
-        fault.hint.contains(r#"sed -i "14d""#) && fault.hint.ends_with("systemctl restart k3s'"),
+        fault.hint.to_string().contains(r#"sed -i "14d""#)
+            && fault.hint.to_string().ends_with("systemctl restart k3s'"),
         "{fault:?}"
     );
     assert_eq!(fault.repair, None);
@@ -65,7 +66,7 @@ fn an_error_before_the_last_stop_is_no_cause() {
 
 #[test]
 fn the_key_of_a_list_goes_with_its_only_item() {
-    let hint: String = server().replace(SETTINGS, "  - v=1\n", "").fault().hint;
+    let hint: String = server().replace(SETTINGS, "  - v=1\n", "").fault().hint.to_string();
     assert!(hint.contains(r#"sed -i "12,13d""#), "{hint}");
 }
 

@@ -28,8 +28,8 @@ fn with_table(node: Recorded, count: &str) -> Recorded {
 #[test]
 fn a_table_is_full_while_the_kernel_drops_packets() {
     let fault: Fault = with_table(logged(&[(3, DROPS)]), "262100").fault();
-    assert_eq!((fault.id.as_str(), fault.link), ("full-conntrack", Link::Host));
-    assert!(fault.hint.contains("nf_conntrack_max=524288'"), "{fault:?}");
+    assert_eq!((fault.id, fault.link), ("full-conntrack", Link::Host));
+    assert!(fault.hint.to_string().contains("nf_conntrack_max=524288'"), "{fault:?}");
     for (age, count) in [(3, "900"), (100, "262144")] {
         assert_eq!(with_table(logged(&[(age, DROPS)]), count).diagnose().fault, None);
     }
@@ -68,7 +68,10 @@ fn only_damage_that_a_boot_repairs_gets_a_reboot() {
         (worker(&[], 1), "journalctl"),
     ] {
         let fault: Fault = node.fault();
-        assert!(fault.id == "read-only-disk" && fault.hint.contains(step), "{fault:?}");
+        assert!(
+            fault.id == "read-only-disk" && fault.hint.to_string().contains(step),
+            "{fault:?}"
+        );
     }
 }
 
@@ -85,7 +88,10 @@ fn only_a_service_with_much_of_the_memory_is_stopped() {
             .set("kernel meminfo", "MemTotal: 2000000 kB\nMemAvailable: 9000 kB")
             .set("consumer ", largest)
             .fault();
-        assert!(fault.id == "no-memory" && fault.hint.contains(step), "{fault:?}");
+        assert!(
+            fault.id == "no-memory" && fault.hint.to_string().contains(step),
+            "{fault:?}"
+        );
     }
 }
 

@@ -3,7 +3,7 @@
 use upkeep::installer::KUBESPRAY;
 
 use super::*;
-use crate::health::parts::CA;
+use crate::health::components::CA;
 
 const FILE: &str = "1 9 644 regular file";
 const CONTAINERD: &str = "/etc/containerd/config.toml";
@@ -56,7 +56,7 @@ impl Recorded {
 #[test]
 fn a_kubelet_without_its_serving_certificate_works() {
     let refused: &str = "curl: (35) OpenSSL/3.0.17: error:0A000438:SSL routines::tlsv1 alert internal error\n\n000\n35";
-    let diagnosis: Diagnosis = Recorded::open("control-plane")
+    let diagnosis: NodeDiagnosis = Recorded::open("control-plane")
         .replace(
             &format!("file {CONFIG}"),
             "\nkind:",
@@ -85,7 +85,7 @@ fn only_a_server_that_speaks_tls_may_refuse_curl() {
 #[test]
 fn a_missing_tool_is_named_and_hides_no_fault() {
     let without_ss = || Recorded::open("control-plane").without("listeners ");
-    let diagnosis: Diagnosis = without_ss().diagnose();
+    let diagnosis: NodeDiagnosis = without_ss().diagnose();
     assert!(
         diagnosis.fault.is_none() && diagnosis.notes[0].ends_with("open ports (ss)"),
         "{diagnosis:?}"
@@ -125,7 +125,10 @@ fn the_driver_of_containerd_counts_without_a_symptom_and_without_its_line() {
         ),
     ] {
         let fault: Fault = node(file, options).fault();
-        assert!(fault.id == "cgroup-driver" && fault.hint.contains(step), "{fault:?}");
+        assert!(
+            fault.id == "cgroup-driver" && fault.hint.to_string().contains(step),
+            "{fault:?}"
+        );
     }
     assert_eq!(node("", "SystemdCgroup = true").diagnose().fault, None);
     let with_v1 = node("", "").set("path /sys/fs/cgroup/cgroup.controllers", "");
@@ -139,7 +142,7 @@ fn the_step_for_dockers_stub_also_sets_the_driver() {
         .set("runtime /var/run/containerd/containerd.sock", "unknown service\n1")
         .fault();
     assert!(
-        fault.id == "cri-disabled" && fault.hint.contains("SystemdCgroup = true"),
+        fault.id == "cri-disabled" && fault.hint.to_string().contains("SystemdCgroup = true"),
         "{fault:?}"
     );
 }
@@ -148,7 +151,7 @@ fn the_step_for_dockers_stub_also_sets_the_driver() {
 fn a_lost_configuration_returns_with_what_belongs_to_its_node() {
     let plain: Fault = Recorded::lost_configuration().fault();
     assert!(
-        plain.hint.contains("configmap/kubelet-config") && !plain.hint.contains("sed"),
+        plain.hint.to_string().contains("configmap/kubelet-config") && !plain.hint.to_string().contains("sed"),
         "{plain:?}"
     );
     let own: Fault = Recorded::lost_configuration()
@@ -163,10 +166,13 @@ fn a_lost_configuration_returns_with_what_belongs_to_its_node() {
         "resolvConf: /run/systemd/resolve/resolv.conf",
         "Endpoint: unix:///run/crio/crio.sock",
     ] {
-        assert!(own.hint.contains(line), "{own:?}");
+        assert!(own.hint.to_string().contains(line), "{own:?}");
     }
     let without_kubectl: Fault = Recorded::lost_configuration().set("program kubectl", "").fault();
-    assert!(without_kubectl.hint.contains("on this machine"), "{without_kubectl:?}");
+    assert!(
+        without_kubectl.hint.to_string().contains("on this machine"),
+        "{without_kubectl:?}"
+    );
 }
 
 #[test]
@@ -196,7 +202,10 @@ fn a_step_edits_the_file_that_the_kubelet_reads() {
         )
         .fault();
     assert!(
-        fault.hint.contains("'f=/etc/kubernetes/kubelet-config.yaml;"),
+        fault
+            .hint
+            .to_string()
+            .contains("'f=/etc/kubernetes/kubelet-config.yaml;"),
         "{fault:?}"
     );
 }
@@ -232,9 +241,13 @@ fn a_prune_keeps_the_images_that_the_user_names() {
         .set("disk /var/lib/containerd", "4096 9000000 0 500 400 rw /var")
         .set("url https://10.77.0.11:6443/livez", "\n000\n7")
         .set("images ", &answer);
-    let unasked = Diagnosis::of(&node.own, &[], &View::default()).fault.unwrap();
+    let unasked = NodeDiagnosis::of(&node.own, &[], &View::default()).fault.unwrap();
     assert_eq!(unasked.repair, None);
-    assert!(unasked.hint.contains("recover --prune-images"), "{}", unasked.hint);
+    assert!(
+        unasked.hint.to_string().contains("recover --prune-images"),
+        "{}",
+        unasked.hint
+    );
     for (patterns, wanted) in [(&[][..], &["mine", "old"][..]), (&["mine".to_owned()], &["old"])] {
         let view = View {
             pruning: crate::images::Pruning {
@@ -244,7 +257,7 @@ fn a_prune_keeps_the_images_that_the_user_names() {
             },
             ..View::default()
         };
-        let repair: Option<Repair> = Diagnosis::of(&node.own, &[], &view).fault.unwrap().repair;
+        let repair: Option<Repair> = NodeDiagnosis::of(&node.own, &[], &view).fault.unwrap().repair;
         let is_wanted = |images: &[crate::images::Image]| images.iter().map(|image| &image.id).eq(wanted);
         assert!(
             matches!(&repair, Some(Repair::PruneImages(images)) if is_wanted(images)),

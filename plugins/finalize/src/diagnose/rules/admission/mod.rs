@@ -12,7 +12,8 @@ mod webhooks;
 use serde_json::Value;
 use upkeep::{
     client::Feature,
-    report::{Finding, ObjRef},
+    finding::Finding,
+    report::ObjRef,
     webhooks::{Backend, covers},
 };
 

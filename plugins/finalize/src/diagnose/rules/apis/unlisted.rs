@@ -1,6 +1,6 @@
 //! A kind that cannot be listed: its objects hold the namespace.
 
-use upkeep::{discovery::Kind, report::Finding};
+use upkeep::{discovery::Kind, finding::Finding};
 
 use super::{
     conversion,

@@ -9,8 +9,9 @@ use k8s_openapi::{
 };
 use upkeep::{
     client::Feature,
+    finding::Finding,
     node::{self, Doubt, LEASE_NAMESPACE, Ready},
-    report::{Finding, ObjRef},
+    report::ObjRef,
     ui::{list, plural},
 };
 

@@ -119,7 +119,7 @@ fn unconfirmed(
         cause.evidence.push(format!("{}: {event}", item.reference()));
         cause
             .remedies
-            .insert(0, Remedy::by_hand(Force::Repair, sandbox::hint(node)));
+            .insert(0, Remedy::by_hand(Force::Repair, sandbox::hint(node).to_string()));
     }
     Ok(key)
 }

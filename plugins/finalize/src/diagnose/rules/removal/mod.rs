@@ -4,7 +4,7 @@
 mod tests;
 
 use serde_json::{Value, json};
-use upkeep::{report::Finding, webhooks::Match};
+use upkeep::{finding::Finding, webhooks::Match};
 
 use super::{
     admission::{

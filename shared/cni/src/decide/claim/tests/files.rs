@@ -35,7 +35,7 @@ fn shared_folders_and_programs_stay() {
         "/var/lib/calico",
     ];
     let calico = config("10-calico.conflist", "k8s-pod-network", &["calico", "portmap"]);
-    let (claims, doubts) = sorted(&local(&files, vec![calico]), &cluster(&[]));
+    let (claims, lookalikes) = sorted(&local(&files, vec![calico]), &cluster(&[]));
     let wanted = [
         "calico: CNI configuration /etc/cni/net.d/10-calico.conflist",
         "calico: file /etc/cni/net.d/calico-kubeconfig",
@@ -43,7 +43,7 @@ fn shared_folders_and_programs_stay() {
         "calico: file /var/lib/calico",
     ];
     assert_eq!(claims, wanted);
-    assert!(doubts.is_empty());
+    assert!(lookalikes.is_empty());
 }
 
 #[test]
@@ -175,10 +175,10 @@ fn another_cni_can_use_the_network_name_of_calico() {
     ] {
         local.configs = vec![config(file, NETWORK, &[plugin])];
         local.configs[0].plugins[0].ipam = ipam.map(str::to_owned);
-        let (claims, doubts) = claims(&local, &cluster, &catalogue);
+        let (claims, lookalikes) = claims(&local, &cluster, &catalogue);
         let is_claimed = claims.iter().any(|claim| describe(&claim.item).ends_with(FOLDER));
         let why = format!("the CNI configuration /etc/cni/net.d/{file} reserves addresses there");
-        let is_explained = doubts.iter().any(|doubt| doubt.why == why);
+        let is_explained = lookalikes.iter().any(|lookalike| lookalike.why == why);
         assert_eq!((is_claimed, is_explained), (!stays, stays), "{file}");
     }
 

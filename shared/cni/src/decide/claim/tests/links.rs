@@ -11,7 +11,7 @@ fn of(links: Vec<Link>) -> (Vec<String>, Vec<String>) {
 
 #[test]
 fn the_name_and_the_kind_decide() {
-    let (claims, doubts) = of(vec![
+    let (claims, lookalikes) = of(vec![
         link("eth0", "", &["10.0.0.1/24"]),
         link("cali0123456789a", "veth", &[]),
         link("calibre0", "bridge", &["192.168.7.1/24"]),
@@ -27,7 +27,7 @@ fn the_name_and_the_kind_decide() {
         "calico: link calibre1: Calico does not use such names",
         "calico: link cali0123456789b: its kind is bridge, not veth",
     ];
-    assert_eq!(doubts, wanted);
+    assert_eq!(lookalikes, wanted);
 }
 
 #[test]
@@ -77,10 +77,10 @@ fn a_common_link_needs_the_address_of_a_pod() {
         of(vec![link("cni0", "bridge", &["10.244.1.1/24"])]).0,
         ["flannel: link cni0"]
     );
-    let (claims, doubts) = of(vec![link("cni0", "bridge", &["10.85.0.1/16"])]);
+    let (claims, lookalikes) = of(vec![link("cni0", "bridge", &["10.85.0.1/16"])]);
     assert!(claims.is_empty());
     assert_eq!(
-        doubts,
+        lookalikes,
         ["flannel: link cni0: none of its addresses is in a known range of pods"]
     );
 }
@@ -95,10 +95,10 @@ fn the_bridge_of_another_network_stays() {
     // containerd does not use the configuration.
     assert_eq!(sorted(&local, &cluster(&[])).0, ["flannel: link cni0"]);
     local.runtime.loaded = vec!["own".to_owned()];
-    let (claims, doubts) = sorted(&local, &cluster(&[]));
+    let (claims, lookalikes) = sorted(&local, &cluster(&[]));
     assert!(claims.is_empty());
     let wanted = "flannel: link cni0: the CNI configuration /etc/cni/net.d/10-bridge.conflist uses it";
-    assert_eq!(doubts, [wanted]);
+    assert_eq!(lookalikes, [wanted]);
 }
 
 /// CRI-O does not tell which configuration it uses.
@@ -128,9 +128,9 @@ fn a_bridge_with_pods_of_another_network_stays() {
         sorted(&local, &cluster(&[]))
     };
     assert_eq!(with_pod(&["flannel", "portmap"]).0, ["flannel: link cni0"]);
-    let (claims, doubts) = with_pod(&["bridge"]);
+    let (claims, lookalikes) = with_pod(&["bridge"]);
     assert!(claims.is_empty());
-    assert_eq!(doubts, ["flannel: link cni0: pods of another CNI use it"]);
+    assert_eq!(lookalikes, ["flannel: link cni0: pods of another CNI use it"]);
 }
 
 #[test]

@@ -117,16 +117,16 @@ pub fn cluster(daemonsets: &[&str]) -> Cluster {
     }
 }
 
-/// The claims as `calico: link cali0123456789a`, and the doubts with their reason.
+/// The claims as `calico: link cali0123456789a`, and the lookalikes with their reason.
 pub fn sorted(local: &Local, cluster: &Cluster) -> (Vec<String>, Vec<String>) {
-    let (claims, doubts) = claims(local, cluster, &catalogue());
+    let (claims, lookalikes) = claims(local, cluster, &catalogue());
     let claims = claims
         .iter()
         .map(|claim| format!("{}: {}", claim.cni, describe(&claim.item)));
-    let doubts = doubts
+    let lookalikes = lookalikes
         .iter()
-        .map(|doubt| format!("{}: {}: {}", doubt.cni, doubt.what, doubt.why));
-    (claims.collect(), doubts.collect())
+        .map(|lookalike| format!("{}: {}: {}", lookalike.cni, lookalike.what, lookalike.why));
+    (claims.collect(), lookalikes.collect())
 }
 
 pub fn link(name: &str, kind: &str, addresses: &[&str]) -> Link {

@@ -15,13 +15,13 @@ const RULE: &str = "calico: rule in FORWARD (iptables-nft filter)";
 #[test]
 fn chains_have_exact_names() {
     // The DHCP agent of OpenStack uses `calico-`.
-    let (claims, doubts) = of(table(
+    let (claims, lookalikes) = of(table(
         &["KUBE-FORWARD", "cali-FORWARD", "cali-site", "calico-dhcp"],
         &[],
     ));
     assert_eq!(claims, ["calico: chain cali-FORWARD (iptables-nft filter)"]);
     assert_eq!(
-        doubts,
+        lookalikes,
         ["calico: chain calico-dhcp (iptables-nft filter): Calico does not use such names"]
     );
 }
@@ -29,7 +29,7 @@ fn chains_have_exact_names() {
 #[test]
 fn a_rule_needs_the_comment_or_an_own_chain() {
     let comment = |text: &'static str| ["-m", "comment", "--comment", text, "-j", "ACCEPT"];
-    let (claims, doubts) = of(table(
+    let (claims, lookalikes) = of(table(
         &["cali-FORWARD", "KUBE-FORWARD", "KUBE-SVC-X", "MINE"],
         &[
             ("FORWARD", &comment(HASH)),
@@ -50,13 +50,13 @@ fn a_rule_needs_the_comment_or_an_own_chain() {
     let mine = "calico: rule in MINE (iptables-nft filter)";
     assert_eq!(claims, [chain, RULE, RULE, mine]);
     let wanted = format!("{RULE} with the comment cali:see-wiki: Calico does not write such comments");
-    assert_eq!(doubts, [wanted]);
+    assert_eq!(lookalikes, [wanted]);
 }
 
 #[test]
 fn a_rule_with_a_line_break_stays() {
     let comment = "see\n-A FORWARD -j cali-FORWARD";
-    let (claims, doubts) = of(table(
+    let (claims, lookalikes) = of(table(
         &["cali-FORWARD"],
         &[
             ("FORWARD", &["-m", "comment", "--comment", comment, "-j", "ACCEPT"]),
@@ -67,8 +67,8 @@ fn a_rule_with_a_line_break_stays() {
         ],
     ));
     assert_eq!(claims, ["calico: chain cali-FORWARD (iptables-nft filter)"]);
-    assert_eq!(doubts.len(), 1);
-    assert!(doubts[0].contains("its comment has a line break"), "{doubts:?}");
+    assert_eq!(lookalikes.len(), 1);
+    assert!(lookalikes[0].contains("its comment has a line break"), "{lookalikes:?}");
 }
 
 #[test]
@@ -78,12 +78,12 @@ fn old_rules_have_no_comment() {
         ["-o", link].into_iter().chain(line.split(' ')).collect::<Vec<_>>()
     };
     let (own, other) = (masquerade("tunl0"), masquerade("tun0"));
-    let (claims, doubts) = of(table(
+    let (claims, lookalikes) = of(table(
         &[],
         &[("POSTROUTING", &own), ("POSTROUTING", &other), ("FORWARD", &own)],
     ));
     assert_eq!(claims, ["calico: rule in POSTROUTING (iptables-nft filter)"]);
-    assert!(doubts.is_empty());
+    assert!(lookalikes.is_empty());
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn sets_and_tables_have_exact_names() {
         nft: vec![nft("arp"), nft("inet")],
         ..Local::default()
     };
-    let (claims, doubts) = sorted(&local, &cluster(&[]));
+    let (claims, lookalikes) = sorted(&local, &cluster(&[]));
     assert_eq!(
         claims,
         [
@@ -112,5 +112,5 @@ fn sets_and_tables_have_exact_names() {
             "calico: nftables table arp calico-arp"
         ]
     );
-    assert_eq!(doubts, ["calico: set calico-dhcp: Calico does not use such names"]);
+    assert_eq!(lookalikes, ["calico: set calico-dhcp: Calico does not use such names"]);
 }

@@ -49,16 +49,16 @@ fn a_protocol_alone_is_not_enough() {
         "10.244.2.0/26 via 10.0.0.9 dev eth0 proto static",
         "default via 10.0.0.9 dev eth0 proto bird",
     ];
-    let (claims, doubts) = of(&[], &routes, &["calico-node"]);
+    let (claims, lookalikes) = of(&[], &routes, &["calico-node"]);
     assert_eq!(claims, ["calico: route 10.244.1.64/26"]);
     let wanted = "calico: 2 routes with the protocol bird, such as 192.168.77.0/24: \
                   no known range of pods contains the destination";
-    assert_eq!(doubts, [wanted]);
+    assert_eq!(lookalikes, [wanted]);
     // Without Calico, another BIRD can serve the pods of another CNI.
-    let (claims, doubts) = of(&[], &routes, &["cilium"]);
+    let (claims, lookalikes) = of(&[], &routes, &["cilium"]);
     assert!(claims.is_empty());
     let wanted = "calico: route 10.244.1.64/26: other programs can create it, and the node has nothing else of Calico";
-    assert_eq!(doubts, [wanted]);
+    assert_eq!(lookalikes, [wanted]);
 }
 
 #[test]
@@ -83,13 +83,13 @@ fn a_route_to_another_node_is_exact() {
         "10.244.2.0/24 via 10.0.0.1 dev eth0",
         "10.244.2.0/24 via 10.0.0.2 dev eth0 proto static",
     ];
-    let (claims, doubts) = of(&[], &routes, &["kube-flannel-ds"]);
+    let (claims, lookalikes) = of(&[], &routes, &["kube-flannel-ds"]);
     assert_eq!(claims, ["flannel: route 10.244.2.0/24"]);
-    assert!(doubts.is_empty());
+    assert!(lookalikes.is_empty());
     // Some clusters have such routes by hand.
-    let (claims, doubts) = of(&[], &routes, &[]);
+    let (claims, lookalikes) = of(&[], &routes, &[]);
     assert!(claims.is_empty());
-    assert_eq!(doubts.len(), 1);
+    assert_eq!(lookalikes.len(), 1);
 }
 
 #[test]
@@ -119,13 +119,13 @@ fn the_rule_for_local_addresses_stays() {
         ],
         ..Local::default()
     };
-    let (claims, doubts) = sorted(&local, &cluster(&["cilium"]));
+    let (claims, lookalikes) = sorted(&local, &cluster(&["cilium"]));
     let wanted = [
         "cilium: policy rule 9: from all fwmark 0x200/0xf00 lookup 2004",
         "cilium: route default",
     ];
     assert_eq!(claims, wanted);
-    assert!(doubts.is_empty());
+    assert!(lookalikes.is_empty());
 }
 
 #[test]
@@ -148,6 +148,6 @@ fn the_rule_of_a_vpn_stays() {
         routes: vec![route("192.0.2.0/24 dev eth0 table 77")],
         ..Local::default()
     };
-    let (claims, doubts) = sorted(&local, &cluster(&["calico-node"]));
-    assert_eq!((claims.len(), doubts.len()), (0, 1), "{claims:?} {doubts:?}");
+    let (claims, lookalikes) = sorted(&local, &cluster(&["calico-node"]));
+    assert_eq!((claims.len(), lookalikes.len()), (0, 1), "{claims:?} {lookalikes:?}");
 }

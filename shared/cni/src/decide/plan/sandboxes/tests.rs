@@ -9,7 +9,7 @@ use crate::{
 };
 
 const CALICO: &str = "/etc/cni/net.d/10-calico.conflist";
-const SHIM: &str = "/etc/cni/net.d/+kubectl-upkeep.conflist";
+const STAND_IN: &str = "/etc/cni/net.d/+kubectl-upkeep.conflist";
 
 /// A node with containerd, the shared plugins, and the configuration of Calico.
 fn node() -> Local {
@@ -89,11 +89,11 @@ fn input(tool: Tool, text: &str) -> (Tool, String) {
     (tool, text.to_owned())
 }
 
-/// The shim that is written first.
-fn shim(batches: &[(Tool, String)]) -> Value {
+/// The stand-in that is written first.
+fn stand_in(batches: &[(Tool, String)]) -> Value {
     let (_, text) = batches.iter().find(|(tool, _)| *tool == Tool::Write).unwrap();
     let (path, content) = text.split_once('\n').unwrap();
-    assert_eq!(path, SHIM);
+    assert_eq!(path, STAND_IN);
     serde_json::from_str(content).unwrap()
 }
 
@@ -115,7 +115,7 @@ fn calico_only_for_policies_stops_no_pod() {
 }
 
 #[test]
-fn a_shim_replaces_the_plugin_of_the_cni() {
+fn a_stand_in_replaces_the_plugin_of_the_cni() {
     let mut local = node();
     add(
         &mut local,
@@ -124,22 +124,22 @@ fn a_shim_replaces_the_plugin_of_the_cni() {
     );
     add(&mut local, "b2", &[("k8s-pod-network", &["calico"])]);
     let batches = batches(&local, "calico");
-    let shim = shim(&batches);
+    let stand_in = stand_in(&batches);
     let wanted = json!([loopback(), {"type": "portmap", "snat": true}]);
     assert_eq!(
-        (&shim["name"], &shim["cniVersion"], &shim["plugins"]),
+        (&stand_in["name"], &stand_in["cniVersion"], &stand_in["plugins"]),
         (&json!("k8s-pod-network"), &json!("0.3.1"), &wanted)
     );
-    // The runtime has loaded the shim when `crictl info` shows this.
-    let mark = shim["kubectl-upkeep"].as_str().unwrap();
+    // The runtime has loaded the stand-in when `crictl info` shows this.
+    let mark = stand_in["kubectl-upkeep"].as_str().unwrap();
     let wanted = [
         input(Tool::Load, &format!("/etc/cni/net.d\n{mark}\n")),
         input(Tool::Sandboxes, "a1\nb2\n"),
-        input(Tool::Delete, &format!("{CALICO}\0{SHIM}\0")),
+        input(Tool::Delete, &format!("{CALICO}\0{STAND_IN}\0")),
     ];
     assert_eq!(batches[1..], wanted);
     // Runtimes sort the paths, and use the first.
-    assert!(SHIM < "/etc/cni/net.d/00-multus.conf");
+    assert!(STAND_IN < "/etc/cni/net.d/00-multus.conf");
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn a_sandbox_without_a_result_belongs_to_the_only_cni() {
         ..Link::default()
     }];
     assert!(found(&local), "with a link of the CNI to a pod");
-    assert_eq!(shim(&batches(&local, "calico"))["name"], "k8s-pod-network");
+    assert_eq!(stand_in(&batches(&local, "calico"))["name"], "k8s-pod-network");
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn the_plugin_of_the_next_cni_removes_sandboxes_without_host_ports() {
     });
     let batches = batches(&local, "calico");
     assert_eq!(batches[0], input(Tool::Sandboxes, "a1\n"));
-    assert_eq!(shim(&batches)["name"], "k8s-pod-network");
+    assert_eq!(stand_in(&batches)["name"], "k8s-pod-network");
     assert_eq!(batches[3], input(Tool::Sandboxes, "b2\n"));
 }
 
@@ -227,7 +227,7 @@ fn multus_needs_the_plugin_of_its_default_network() {
     local.configs.insert(0, multus);
     let list = |plugin: &str| json!([{"name": "x", "plugins": [{"type": plugin}, {"type": "portmap"}]}]);
     let folder = "/host/etc/cni/net.d";
-    for (settings, has_shim) in [
+    for (settings, has_stand_in) in [
         (json!({"delegates": list("calico")}), true),
         (json!({"delegates": [{"type": "calico"}]}), true),
         (json!({"clusterNetwork": "k8s-pod-network"}), true),
@@ -240,7 +240,7 @@ fn multus_needs_the_plugin_of_its_default_network() {
     ] {
         local.configs[0].plugins[0].raw = settings.to_string();
         let batches = batches(&local, "calico");
-        assert_eq!(batches[0].0 == Tool::Write, has_shim, "{settings}");
+        assert_eq!(batches[0].0 == Tool::Write, has_stand_in, "{settings}");
     }
 
     // For this pod, Multus has saved another default network.
@@ -248,12 +248,12 @@ fn multus_needs_the_plugin_of_its_default_network() {
     add(&mut local, "b2", &networks);
     let batches = batches(&local, "calico");
     assert_eq!(batches[0], input(Tool::Sandboxes, "a1\n"));
-    assert_eq!(shim(&batches)["name"], "k8s-pod-network");
+    assert_eq!(stand_in(&batches)["name"], "k8s-pod-network");
     assert_eq!(batches[3], input(Tool::Sandboxes, "b2\n"));
 }
 
 #[test]
-fn each_network_has_its_own_shim() {
+fn each_network_has_its_own_stand_in() {
     let mut local = node();
     local.configs.clear();
     add(
@@ -267,10 +267,10 @@ fn each_network_has_its_own_shim() {
     let each = [Tool::Write, Tool::Load, Tool::Sandboxes];
     assert_eq!(tools, [&each[..], &each[..], &[Tool::Delete]].concat());
     assert_ne!(batches[1], batches[4]);
-    assert_eq!(batches[6], input(Tool::Delete, &format!("{SHIM}\0")));
+    assert_eq!(batches[6], input(Tool::Delete, &format!("{STAND_IN}\0")));
     // Without the configuration, the saved result names the plugins. The program of bandwidth is missing.
     let wanted = json!([loopback(), {"type": "portmap", "capabilities": {"portMappings": true}}]);
-    assert_eq!(shim(&batches)["plugins"], wanted);
+    assert_eq!(stand_in(&batches)["plugins"], wanted);
 }
 
 #[test]
@@ -315,23 +315,23 @@ fn connections_to_host_ports_are_deleted_last() {
 }
 
 #[test]
-fn a_shim_of_an_earlier_run_is_deleted() {
+fn a_stand_in_of_an_earlier_run_is_deleted() {
     let left = |local: &Local| {
         with(local, "flannel", |context, _, _| {
             let mut plan = Plan::default();
-            delete_shim(context, &mut plan);
+            delete_stand_in(context, &mut plan);
             plan.remove
         })
     };
     let mut local = node();
     assert!(left(&local).is_empty());
-    let shim = config("+kubectl-upkeep.conflist", "k8s-pod-network", &["loopback"]);
-    local.configs.insert(0, shim);
-    assert_eq!(left(&local), [Batch::new(Tool::Delete, format!("{SHIM}\0"))]);
+    let stand_in = config("+kubectl-upkeep.conflist", "k8s-pod-network", &["loopback"]);
+    local.configs.insert(0, stand_in);
+    assert_eq!(left(&local), [Batch::new(Tool::Delete, format!("{STAND_IN}\0"))]);
 }
 
 #[test]
-fn a_stopped_sandbox_gets_a_shim_when_no_configuration_is_left() {
+fn a_stopped_sandbox_gets_a_stand_in_when_no_configuration_is_left() {
     let mut local = Local::default();
     local.runtime.config_folder = "/etc/cni/net.d".to_owned();
     local.runtime.sandboxes.push(Sandbox {

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use crate::{
     Id, Member, Members, Version,
     client::{Read, Status},
-    decide::{Diagnosis, Finding, decide},
+    decide::{EtcdDiagnosis, Finding, decide},
     facts::{Credentials, Facts, Layout, Sample, Via},
     metrics::Metrics,
 };
@@ -75,7 +75,7 @@ impl Three {
     }
 
     /// All members have the same list.
-    pub fn diagnose(mut self) -> Diagnosis {
+    pub fn diagnose(mut self) -> EtcdDiagnosis {
         for sample in &mut self.facts.samples {
             sample.local_list = Some(Ok(self.list.clone()));
             sample.quorum_list = Some(Ok(self.list.clone()));

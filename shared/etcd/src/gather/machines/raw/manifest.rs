@@ -1,9 +1,8 @@
 //! The manifest of a static pod.
 
-use std::path::Path;
-
-use k8s_openapi::api::core::v1::{HostPathVolumeSource, VolumeMount};
 use serde::Deserialize;
+use serde_json::Value;
+use upkeep::machine::{host_path, mount_of};
 
 use super::{FILE, File};
 use crate::facts::{MANIFESTS, Manifest, control_plane::OtherPod, flag};
@@ -23,17 +22,10 @@ struct Metadata {
 }
 
 #[derive(Deserialize)]
-struct Volume {
-    name: String,
-    #[serde(rename = "hostPath")]
-    host_path: Option<HostPathVolumeSource>,
-}
-
-#[derive(Deserialize)]
 struct Spec {
     containers: Vec<Container>,
     #[serde(default)]
-    volumes: Vec<Volume>,
+    volumes: Value,
 }
 
 #[derive(Deserialize)]
@@ -45,40 +37,19 @@ struct Container {
     #[serde(default)]
     args: Vec<String>,
     #[serde(default, rename = "volumeMounts")]
-    mounts: Vec<VolumeMount>,
+    mounts: Value,
 }
 
 impl Container {
     fn words(&self) -> Vec<String> {
         [&self.command[..], &self.args].concat()
     }
-
-    fn mount_of(&self, path: &str) -> Option<&VolumeMount> {
-        let above = self
-            .mounts
-            .iter()
-            .filter(|mount| Path::new(path).starts_with(&mount.mount_path));
-        above.max_by_key(|mount| mount.mount_path.len())
-    }
 }
 
 impl StaticPod {
     /// Where a path of its first container is on the node.
     fn on_node(&self, path: &str) -> Option<String> {
-        let mount: &VolumeMount = self
-            .spec
-            .containers
-            .first()?
-            .mount_of(path)
-            .filter(|mount| mount.sub_path.is_none())?;
-        let volume: &Volume = self.spec.volumes.iter().find(|volume| volume.name == mount.name)?;
-        let rest: &str = path
-            .trim_end_matches('/')
-            .strip_prefix(mount.mount_path.trim_end_matches('/'))?;
-        Some(format!(
-            "{}{rest}",
-            volume.host_path.as_ref()?.path.trim_end_matches('/')
-        ))
+        host_path(&self.spec.containers.first()?.mounts, &self.spec.volumes, path)
     }
 }
 
@@ -101,8 +72,10 @@ pub(super) fn other_pod(header: &str, text: &str) -> Option<OtherPod> {
         mounts: pod
             .spec
             .volumes
+            .as_array()
             .into_iter()
-            .filter_map(|volume| Some(volume.host_path?.path))
+            .flatten()
+            .filter_map(|volume| Some(volume["hostPath"]["path"].as_str()?.to_owned()))
             .take(64)
             .collect(),
     })
@@ -124,7 +97,8 @@ pub(super) fn manifest(name: &str, (path, file): (&String, &File)) -> Option<Man
     let command: Vec<String> = container.words();
     let data = flag(&command, "data-dir").unwrap_or_default();
     let on_node: Option<String> = pod.on_node(data);
-    let has_mapped_data = container.mount_of(data).is_some() && on_node.as_deref() != Some(data.trim_end_matches('/'));
+    let has_mapped_data =
+        mount_of(&container.mounts, data).is_some() && on_node.as_deref() != Some(data.trim_end_matches('/'));
     // With aliases, a small file can have a command of many megabytes.
     let length: usize = command.iter().map(String::len).sum();
     (length <= FILE).then(|| Manifest {

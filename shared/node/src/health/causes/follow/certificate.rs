@@ -1,13 +1,13 @@
 //! A certificate that a program cannot read, or that does not fit its server.
 
-use upkeep::{tls::Shown, ui::quoted};
+use upkeep::{
+    hint::{Hints, on_node, run},
+    tls::Shown,
+    ui::quoted,
+};
 
 use super::super::{Cause, messages::has_word, names::inputs};
-use crate::health::{
-    Reading,
-    case::Case,
-    steps::{correct, on_node},
-};
+use crate::health::{Reading, case::Case, steps::correct};
 
 /// `host` is a name that the certificate of a server lacks.
 pub fn unfit(case: &Case<'_>, host: Option<&str>) -> Option<Cause> {
@@ -18,7 +18,7 @@ pub fn unfit(case: &Case<'_>, host: Option<&str>) -> Option<Cause> {
         let text: String = format!("the certificate of its server is not valid for {host}");
         return Some(Cause::new("certificate-name", text, correct(case, setting)).at(setting));
     }
-    let mut files = inputs(case.node, case.part)
+    let mut files = inputs(case.node, case.component)
         .into_iter()
         .filter(|input| {
             (input.path.ends_with(".crt") || input.path.ends_with(".pem")) && quoted(&input.path) == input.path
@@ -36,9 +36,11 @@ fn certificates(node: &Reading, path: &str) -> Option<Vec<Shown>> {
 
 /// The next diagnosis has the step for a missing one.
 fn unreadable(case: &Case<'_>, path: &str) -> Option<Cause> {
-    let step: String = on_node(&case.node.name, &format!("mv {path} {path}.damaged"));
+    let step: Hints = on_node(&case.node.name, format!("mv {path} {path}.damaged"));
     (case.node.has(path) && certificates(case.node, path)?.is_empty()).then(|| {
-        let hint: String = format!("set it aside, {step}; the next run then says how it returns");
+        let hint: Hints = step
+            .prefixed("to set it aside")
+            .and("the next run then says how it returns");
         Cause::new("damaged-certificate", format!("{path} has no valid certificate"), hint)
     })
 }
@@ -52,10 +54,11 @@ fn other_authority(case: &Case<'_>, path: &str) -> Option<Cause> {
         return None;
     }
     let (there, here) = (&peer.login, &case.node.login);
-    let hint: String = format!(
-        "if that of node {} is right, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && \
-         {here}install -bm644 /dev/stdin {path} <$f && {here}systemctl restart kubelet'",
-        peer.name
+    let hint: Hints = run(
+        format!("if that of node {} is right, on this machine", peer.name),
+        format!(
+            "f=$(mktemp) && {there}cat {path} >$f && {here}install -bm644 /dev/stdin {path} <$f && {here}systemctl restart kubelet"
+        ),
     );
     Some(Cause::new(
         "other-ca",

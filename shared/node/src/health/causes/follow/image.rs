@@ -1,5 +1,7 @@
 //! An image that the node lacks, and cannot pull.
 
+use upkeep::hint::{Hints, run};
+
 use super::super::Cause;
 use crate::{
     health::{
@@ -30,10 +32,10 @@ pub fn missing(case: &Case<'_>, reference: &str) -> Option<Cause> {
     let node: &Reading = case.node;
     let images: Images = node.images().filter(|images| !has(images, reference))?;
     let is_pause: bool = short_name(reference) == "pause";
-    let mut owners = [case.part]
+    let mut owners = [case.component]
         .into_iter()
         .chain(node.runtimes())
-        .map(|part| case.about(part));
+        .map(|component| case.about(component));
     let named: Option<(Setting, Case<'_>)> = owners.find_map(|owner| {
         let setting: Setting = owner
             .settings
@@ -46,12 +48,9 @@ pub fn missing(case: &Case<'_>, reference: &str) -> Option<Cause> {
     let other_pause = |(setting, owner): &(Setting, Case<'_>)| {
         let mut tags = images.all.iter().flat_map(|image| &image.tags);
         let other: &String = tags.find(|tag| is_pause && short_name(tag) == "pause")?;
-        Some(format!(
-            "the node has {other}; to use it, {}",
-            replace(owner, setting, reference, other)
-        ))
+        Some(replace(owner, setting, reference, other).prefixed(format!("the node has {other}; to use it")))
     };
-    let hint: String = from_peer(case, reference)
+    let hint: Hints = from_peer(case, reference)
         .or_else(|| named.as_ref().and_then(other_pause))
         .or_else(|| named.as_ref().and_then(|(setting, owner)| by_reference(owner, setting)))?;
     let text: String = format!("the node lacks the image {reference}, and cannot pull it");
@@ -62,20 +61,30 @@ pub fn missing(case: &Case<'_>, reference: &str) -> Option<Cause> {
     Some(named.iter().fold(cause, |cause, (setting, _)| cause.at(setting)))
 }
 
-fn from_peer(case: &Case<'_>, reference: &str) -> Option<String> {
+fn from_peer(case: &Case<'_>, reference: &str) -> Option<Hints> {
     let runtime: &str = case.node.runtimes().last()?.name();
     let is_holder = |peer: &&Reading| {
-        peer.runtimes().last().is_some_and(|part| part.name() == runtime)
+        peer.runtimes()
+            .last()
+            .is_some_and(|component| component.name() == runtime)
             && peer.images().is_some_and(|images| has(&images, reference))
     };
     let peer: &Reading = case.others.iter().find(is_holder)?;
-    let (save, load): (&str, &str) = match runtime {
-        "containerd" => ("ctr -n k8s.io images export -", "ctr -n k8s.io images import -"),
-        "crio" => ("podman save", "podman load"),
-        _ => ("docker save", "docker load"),
+    let (save, load): (String, String) = match runtime {
+        "containerd" => (ctr_images(peer, "export"), ctr_images(case.node, "import")),
+        "crio" => ("podman save".to_owned(), "podman load".to_owned()),
+        _ => ("docker save".to_owned(), "docker load".to_owned()),
     };
-    Some(format!(
-        "to copy it from node {}, on this machine: '{}{save} {reference} | {}{load}'",
-        peer.name, peer.login, case.node.login
+    Some(run(
+        format!("to copy it from node {}, on this machine", peer.name),
+        format!("{}{save} {reference} | {}{load}", peer.login, case.node.login),
     ))
+}
+
+/// Without `--local`, ctr 2 can exit before the end of the archive is in the pipe. Release 1.6 lacks that flag.
+fn ctr_images(node: &Reading, verb: &str) -> String {
+    match node.containerd_major() {
+        Some(2..) => format!("ctr -n k8s.io images {verb} --local -"),
+        _ => format!("ctr -n k8s.io images {verb} -"),
+    }
 }

@@ -12,6 +12,8 @@ mod permission;
 pub mod route;
 pub mod store;
 
+use upkeep::hint::Hints;
+
 use self::named::{Named, named};
 use super::{Cause, firewall, network};
 use crate::health::{
@@ -32,14 +34,14 @@ pub enum Speaker {
 }
 
 /// The cause behind an error. Its texts come from a node, and are not escaped.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Followed {
     /// What is wrong.
     pub text: String,
     /// Settings and rules.
     pub evidence: Vec<String>,
     /// The step by hand.
-    pub hint: String,
+    pub hint: Hints,
 }
 
 /// For an error that another diagnosis has found. `others` are working nodes.
@@ -79,7 +81,7 @@ fn first(case: &Case<'_>, is_wanted: fn(&Named) -> bool) -> Option<Cause> {
 }
 
 fn examine(case: &Case<'_>, thing: &Named) -> Option<Cause> {
-    let on_host = |path: &str| case.node.on_host(case.part, path);
+    let on_host = |path: &str| case.node.on_host(case.component, path);
     match thing {
         Named::Image(reference) => image::missing(case, reference),
         Named::Name(host) => name::unresolved(case, host),
@@ -88,7 +90,7 @@ fn examine(case: &Case<'_>, thing: &Named) -> Option<Cause> {
         }
         Named::TakenPort(port) => {
             let mut open = case.node.listeners();
-            let other = open.find(|open| open.port == *port && !case.node.has_opened(case.part, open))?;
+            let other = open.find(|open| open.port == *port && !case.node.has_opened(case.component, open))?;
             Some(network::used_by(case.node, &other))
         }
         Named::Certificate(host) => certificate::unfit(case, host.as_deref()),

@@ -2,18 +2,16 @@
 
 use std::net::IpAddr;
 
-use upkeep::tls::Shown;
+use upkeep::{
+    hint::{Hints, on_node, say},
+    tls::Shown,
+};
 
 use super::super::{
     Cause,
     resolver::{DEFAULT, servers_of_peer, start_resolved},
 };
-use crate::health::{
-    Reading,
-    case::Case,
-    parts::API_SERVER,
-    steps::{is_plain, on_node},
-};
+use crate::health::{Reading, case::Case, components::API_SERVER, steps::is_plain};
 
 fn in_hosts(node: &Reading, name: &str) -> Option<IpAddr> {
     node.file("/etc/hosts")?.lines().find_map(|line| {
@@ -23,16 +21,16 @@ fn in_hosts(node: &Reading, name: &str) -> Option<IpAddr> {
     })
 }
 
-fn cause(name: &str, hint: String) -> Cause {
+fn cause(name: &str, hint: Hints) -> Cause {
     Cause::new("no-name", format!("the node cannot resolve the name {name}"), hint)
 }
 
 pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
-    let own: &Reading = case.node;
-    if !is_plain(name) || own.file("/etc/hosts").is_none() || in_hosts(own, name).is_some() {
+    let node: &Reading = case.node;
+    if !is_plain(name) || node.file("/etc/hosts").is_none() || in_hosts(node, name).is_some() {
         return None;
     }
-    let add = |address: &str| on_node(&own.name, &format!("echo {address} {name} >>/etc/hosts"));
+    let add = |address: &str| on_node(&node.name, format!("echo {address} {name} >>/etc/hosts"));
     let of_hosts = || {
         case.others.iter().find_map(|peer| {
             let address: IpAddr = in_hosts(peer, name)?;
@@ -41,20 +39,19 @@ pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
             } else {
                 address.to_string()
             };
-            Some(format!("/etc/hosts of node {} has it; {}", peer.name, add(&address)))
+            Some(say(format!("/etc/hosts of node {} has it", peer.name)).and(add(&address)))
         })
     };
     // No comparison helps if all nodes have lost the name.
     let of_certificate = || {
-        let holder: &Reading = [own].into_iter().chain(case.others).find(|node| serves(node, name))?;
-        Some(format!(
-            "restore the name in your DNS; the API server of node {} has a certificate for it, so meanwhile, {}",
-            holder.name,
-            add(&holder.main_address())
-        ))
+        let holder: &Reading = [node].into_iter().chain(case.others).find(|one| serves(one, name))?;
+        Some(add(&holder.main_address()).prefixed(format!(
+            "restore the name in your DNS; the API server of node {} has a certificate for it, so meanwhile",
+            holder.name
+        )))
     };
-    let hint: String = of_hosts()
-        .or_else(|| start_resolved(own, DEFAULT))
+    let hint: Hints = of_hosts()
+        .or_else(|| start_resolved(node, DEFAULT))
         .or_else(|| servers_of_peer(case, DEFAULT))
         .or_else(of_certificate)?;
     Some(cause(name, hint))
@@ -62,10 +59,10 @@ pub(crate) fn unresolved(case: &Case<'_>, name: &str) -> Option<Cause> {
 
 /// Without a known address.
 pub fn unknown(case: &Case<'_>, name: &str) -> Cause {
-    let look: String = on_node(&case.node.name, &format!("cat {DEFAULT} /etc/hosts"));
+    let look: Hints = on_node(&case.node.name, format!("cat {DEFAULT} /etc/hosts"));
     cause(
         name,
-        format!("add the name to your DNS or to /etc/hosts; for the name servers, {look}"),
+        look.prefixed("add the name to your DNS or to /etc/hosts; for the name servers"),
     )
 }
 

@@ -1,5 +1,7 @@
 //! A path that does not exist.
 
+use upkeep::hint::{Hints, run, say};
+
 use super::super::{Cause, lost::restore, names::other_path, resolver};
 use crate::health::{
     Reading,
@@ -29,20 +31,20 @@ pub fn missing(case: &Case<'_>, named: &str, path: &str) -> Option<Cause> {
     }
 }
 
-/// A setting of the broken part, of the runtime or of the kubelet names the path.
+/// A setting of the broken component, of the runtime or of the kubelet names the path.
 fn named_by_setting(case: &Case<'_>, named: &str, path: &str) -> Option<Cause> {
-    for part in [case.part]
+    for component in [case.component]
         .into_iter()
         .chain(case.node.runtimes())
         .chain([case.node.kubelet()])
     {
-        let owner: Case<'_> = case.about(part);
+        let owner: Case<'_> = case.about(component);
         let Some(setting) = owner.settings.iter().rfind(|setting| setting.path() == Some(named)) else {
             continue;
         };
-        let hint: String = other_path(&owner, setting, named).unwrap_or_else(|| match peer_with(case, path) {
+        let hint: Hints = other_path(&owner, setting, named).unwrap_or_else(|| match peer_with(case, path) {
             Some(peer) => copy_hint(&owner, peer, path),
-            None => format!("restore it, or change the setting; {}", correct(&owner, setting)),
+            None => say("restore it, or change the setting").and(correct(&owner, setting)),
         });
         return Some(cause(path, format!("{path} does not exist"), hint).at(setting));
     }
@@ -64,7 +66,7 @@ fn broken_link(case: &Case<'_>, path: &str, target: &str) -> Option<Cause> {
     Some(cause(path, text, restore(case, resolved)))
 }
 
-fn cause(path: &str, text: String, hint: String) -> Cause {
+fn cause(path: &str, text: String, hint: Hints) -> Cause {
     Cause::new("missing-file", text, hint).about(path)
 }
 
@@ -74,13 +76,13 @@ fn peer_with<'a>(case: &Case<'a>, path: &str) -> Option<&'a Reading> {
 }
 
 /// Only folders and programs are copied, because they are the same on all nodes. Another file can have a secret, or belong to its node.
-fn copy_hint(case: &Case<'_>, peer: &Reading, path: &str) -> String {
+fn copy_hint(case: &Case<'_>, peer: &Reading, path: &str) -> Hints {
     let (there, here) = (&peer.login, &case.node.login);
     match (peer.entry(path), peer.mode(path)) {
         (Some(Entry::Folder), Some(mode)) => then_restart(case, &format!("install -d -m {mode} {path}")),
-        (Some(Entry::Program), _) if path.contains("bin/") => format!(
-            "to copy it from node {}, on this machine: 'f=$(mktemp) && {there}cat {path} >$f && {here}install -D /dev/stdin {path} <$f'",
-            peer.name
+        (Some(Entry::Program), _) if path.contains("bin/") => run(
+            format!("to copy it from node {}, on this machine", peer.name),
+            format!("f=$(mktemp) && {there}cat {path} >$f && {here}install -D /dev/stdin {path} <$f"),
         ),
         _ => restore(case, path),
     }

@@ -2,12 +2,10 @@
 
 use std::net::IpAddr;
 
+use upkeep::hint::{Hints, on_node, say};
+
 use super::super::Cause;
-use crate::health::{
-    Reading,
-    case::Case,
-    steps::{is_plain, on_node},
-};
+use crate::health::{Reading, case::Case, steps::is_plain};
 
 /// The types of routes that discard packets.
 const REJECTING: [&str; 3] = ["blackhole ", "unreachable ", "prohibit "];
@@ -20,8 +18,8 @@ pub fn missing(case: &Case<'_>, address: IpAddr) -> Option<Cause> {
         return None;
     }
     let routes: &str = case.node.ask("routes", &host)?;
-    let (hint, evidence): (String, &str) = match rejecting_route(routes) {
-        Some(route) => (on_node(&case.node.name, &format!("ip route del {route}")), route),
+    let (hint, evidence): (Hints, &str) = match rejecting_route(routes) {
+        Some(route) => (on_node(&case.node.name, format!("ip route del {route}")), route),
         None => (new_route_hint(case, &host), lookup.text),
     };
     Some(Cause::new("no-route", format!("the node has no route to {host}"), hint).showing(evidence))
@@ -34,15 +32,15 @@ fn rejecting_route(routes: &str) -> Option<&str> {
 }
 
 /// Adds the route of a working node, or else shows what the node has.
-fn new_route_hint(case: &Case<'_>, host: &str) -> String {
+fn new_route_hint(case: &Case<'_>, host: &str) -> Hints {
     let here = |command: &str| on_node(&case.node.name, command);
     for peer in case.others {
         if let Some(route) = usable_route(case.node, peer, host) {
-            let add: String = here(&format!("ip route add {route}"));
-            return format!("node {} has one; until the next boot, {add}", peer.name);
+            let add: Hints = here(&format!("ip route add {route}"));
+            return add.prefixed(format!("node {} has one; until the next boot", peer.name));
         }
     }
-    format!("restore its route or interface; {}", here("ip route; ip -br addr"))
+    say("restore its route or interface").and(here("ip route; ip -br addr"))
 }
 
 /// The most specific route of another node, if its gateway is a neighbour here too.

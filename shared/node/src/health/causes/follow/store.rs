@@ -1,16 +1,20 @@
 //! The stored state of a program, as a power cut can damage it. The step sets it aside, and deletes nothing.
 
-use upkeep::{installer::Bundle, ui::quoted};
+use upkeep::{
+    hint::{Hints, on_node, run},
+    installer::Bundle,
+    ui::quoted,
+};
 
 use super::{super::Cause, bolt};
 use crate::health::{
     Link, Reading,
     case::Case,
     chain::State,
+    components::NodeComponent,
     logs,
-    parts::Part,
     reading::Entry,
-    steps::{on_node, plugin, then_restart},
+    steps::{plugin, then_restart},
 };
 
 /// A database of a runtime.
@@ -46,7 +50,7 @@ fn folder(case: &Case<'_>) -> String {
         .filter(|setting| ["root", "--root", "data-root", "--data-root"].contains(&setting.key.as_str()));
     roots
         .find_map(|setting| setting.path())
-        .map_or_else(|| format!("/var/lib/{}", case.part.name()), str::to_owned)
+        .map_or_else(|| format!("/var/lib/{}", case.component.name()), str::to_owned)
 }
 
 /// A panic names no file, so this opens each database of the runtime. containerd also starts with a damaged one, and then
@@ -54,9 +58,9 @@ fn folder(case: &Case<'_>) -> String {
 pub fn damaged(case: &Case<'_>) -> Option<Cause> {
     let (link, state) = (case.symptom.link, &case.symptom.state);
     let is_in_use: bool = (link, state) != (Link::Runtime, &State::Down);
-    let starts_no_pod: bool = link == Link::PodNetwork || (case.part.is_pod() && case.is_down());
+    let starts_no_pod: bool = link == Link::PodNetwork || (case.component.is_pod() && case.is_down());
     match (link, state) {
-        (_, State::Down) if case.node.is_bundle(case.part) => damaged_database(case, false),
+        (_, State::Down) if case.node.is_bundle(case.component) => damaged_database(case, false),
         (Link::Runtime, State::Down | State::Silent) => damaged_database(case, is_in_use),
         _ if starts_no_pod => damaged_database(&case.about(case.node.runtime()?), is_in_use),
         _ => None,
@@ -65,10 +69,10 @@ pub fn damaged(case: &Case<'_>) -> Option<Cause> {
 
 fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
     let node: &Reading = case.node;
-    let unit: &str = if node.is_bundle(case.part) {
+    let unit: &str = if node.is_bundle(case.component) {
         "containerd"
     } else {
-        case.part.name()
+        case.component.name()
     };
     let root: String = Some(folder(case)).filter(|root| quoted(root) == *root)?;
     let path = |database: &Database| format!("{root}/{}", database.file);
@@ -86,7 +90,7 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
         if case.last_errors().iter().any(|error| error.contains(CONTRADICTION)) {
             return Some((databases.next_back()?, "contradicts itself"));
         }
-        let since: i64 = logs::last_start(node, case.part)?;
+        let since: i64 = logs::last_start(node, case.component)?;
         let trace: &str = node
             .ask("trace", &format!("{unit} {since}"))
             .filter(|trace| trace.contains("bbolt"))?;
@@ -95,14 +99,14 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
             "has a damaged page",
         ))
     })?;
-    let step: String = match unit {
+    let step: Hints = match unit {
         "containerd" => start_empty(node, &root)?,
         _ => then_restart(case, &set_aside(&path(database))),
     };
     let cause = Cause::new(
         "damaged-state",
         format!("its database {} {defect}", path(database)),
-        format!("to set it aside, {step}; {}", database.cost),
+        step.prefixed("to set it aside").and(database.cost),
     );
     let error = case.last_errors().iter().take(1);
     Some(
@@ -114,8 +118,8 @@ fn damaged_database(case: &Case<'_>, is_in_use: bool) -> Option<Cause> {
 
 /// The databases of containerd refer to each other and to its snapshots. Containers that still run would be orphans. The
 /// folder can be a mount point.
-fn start_empty(own: &Reading, root: &str) -> Option<String> {
-    let (stop, start): (&str, String) = match own.bundled().map(|own| own.unit().name()) {
+fn start_empty(node: &Reading, root: &str) -> Option<Hints> {
+    let (stop, start): (&str, String) = match node.bundled().map(|bundle| bundle.unit().name()) {
         Some(unit) => (unit, format!("systemctl start {unit}")),
         None => (
             "kubelet containerd",
@@ -124,15 +128,14 @@ fn start_empty(own: &Reading, root: &str) -> Option<String> {
     };
     let aside: String =
         format!("systemctl stop {stop}; d={root}/damaged.$(date +%s); mkdir $d && mv {root}/io.containerd.* $d");
-    Some(match own.ask("running", "containerd-shim")? {
-        "" => on_node(&own.name, &format!("{aside} && {start}")),
+    Some(match node.ask("running", "containerd-shim")? {
+        "" => on_node(&node.name, format!("{aside} && {start}")),
         // Its etcd member may be needed for the quorum, which evacuate checks.
-        _ if own.is_control_plane() => format!(
-            "{}; then, to end its old containers, run {}",
-            on_node(&own.name, &aside),
-            plugin("kubectl evacuate", &[&format!("node/{}", own.name), "--reboot"])
-        ),
-        _ => on_node(&own.name, &format!("{aside} && systemctl reboot")),
+        _ if node.is_control_plane() => on_node(&node.name, &aside).and(run(
+            "then, to end its old containers",
+            plugin("kubectl evacuate", &[&format!("node/{}", node.name), "--reboot"]),
+        )),
+        _ => on_node(&node.name, format!("{aside} && systemctl reboot")),
     })
 }
 
@@ -142,20 +145,19 @@ fn set_aside(path: &str) -> String {
 
 /// A file that a unit has written itself, and that its last error rejects. A setting or a certificate is none.
 pub(crate) fn damaged_file(case: &Case<'_>, path: &str) -> Option<Cause> {
-    let (Part::Unit(_), State::Down) = (case.part, &case.symptom.state) else {
+    let (NodeComponent::Unit(_), State::Down) = (case.component, &case.symptom.state) else {
         return None;
     };
-    let is_of_kubelet: bool = case.node.is_bundle(case.part) && path.starts_with("/var/lib/kubelet/");
+    let is_of_kubelet: bool = case.node.is_bundle(case.component) && path.starts_with("/var/lib/kubelet/");
     let is_state: bool = (is_of_kubelet || path.starts_with(&format!("{}/", folder(case))))
         && !path.contains("/pki/")
-        && !case.node.files(case.part).iter().any(|file| file == path)
+        && !case.node.files(case.component).iter().any(|file| file == path)
         && matches!(case.node.entry(path)?, Entry::File | Entry::Empty);
     is_state.then(|| {
-        let step: String = then_restart(case, &set_aside(path));
-        let hint: String = format!(
-            "to set it aside, {step}; {} then forgets what it had recorded there",
-            case.part
-        );
+        let step: Hints = then_restart(case, &set_aside(path));
+        let hint: Hints = step
+            .prefixed("to set it aside")
+            .and(format!("{} then forgets what it had recorded there", case.component));
         Cause::new("damaged-state", format!("it cannot read its state in {path}"), hint).about(path)
     })
 }
@@ -167,7 +169,9 @@ mod tests {
     #[test]
     fn a_control_plane_node_reboots_only_after_a_check_of_the_quorum() {
         let node = Recorded::open("control-plane").set("running containerd-shim", "1");
-        let step: String = super::start_empty(&node.own, "/var/lib/containerd").unwrap_or_default();
+        let step: String = super::start_empty(&node.own, "/var/lib/containerd")
+            .unwrap_or_default()
+            .to_string();
         assert!(
             step.contains("--reboot") && !step.contains("systemctl reboot"),
             "{step}"

@@ -1,0 +1,135 @@
+//! The errors of a pod of the network that fails, and the setting that they name. They never choose a repair.
+
+use upkeep::hint::{Hints, run};
+use upkeep_node::health::methods::{Setting, has_word};
+
+use super::{Scene, steps::on_pod};
+use crate::{
+    facts::{Component, ComponentConfig, Pod},
+    problem::Problem,
+    topic::Topic,
+};
+
+/// In characters. The reason is at the end of a line.
+const LONGEST: usize = 200;
+/// A program often repeats in general words that it exits, after the error that says why.
+pub const LAST_ERRORS: usize = 4;
+
+pub fn shortened(line: &str) -> String {
+    match line.char_indices().rev().nth(LONGEST) {
+        Some((at, _)) => format!("...{}", &line[at..]),
+        None => line.to_owned(),
+    }
+}
+
+pub fn last_errors(scene: &Scene<'_>, pod: &Pod) -> Vec<String> {
+    let mut lines: Vec<String> = scene
+        .facts
+        .errors(pod)
+        .iter()
+        .rev()
+        .map(|line| format!("its log: {}", shortened(line)))
+        .collect();
+    lines.dedup();
+    pod.container
+        .obstacle
+        .iter()
+        .map(|text| shortened(text))
+        .chain(lines)
+        .take(2)
+        .collect()
+}
+
+pub fn closer_look(pod: &Pod) -> Hints {
+    let line: String = match pod.container.obstacle.is_some() || pod.container.name.is_empty() {
+        true => on_pod("kubectl describe", pod, &[]),
+        false => on_pod("kubectl logs", pod, &["-c", &pod.container.name]),
+    };
+    run("to see more", line)
+}
+
+/// C47: the causes that [`crate::follow`] has found behind errors.
+pub fn followed(scene: &Scene<'_>) -> Vec<Problem> {
+    let each = scene.facts.followed.iter().map(|one| {
+        Problem::new("C47", one.topic, &one.node, &one.cause.text)
+            .showing(one.cause.evidence.clone())
+            .showing([format!("the error: {}", shortened(&one.error))])
+            .hint(&one.cause.hint)
+    });
+    each.collect()
+}
+
+pub fn topic(component: Component) -> Topic {
+    match component {
+        Component::Proxy => Topic::ProxySetting,
+        Component::Dns => Topic::DnsSetting,
+        _ => Topic::AgentSetting,
+    }
+}
+
+/// C43: the last error of a container that has exited names one of its settings. This needs no knowledge of the error.
+pub fn named_settings(scene: &Scene<'_>) -> Vec<Problem> {
+    let each = scene
+        .facts
+        .pods
+        .iter()
+        .filter(|pod| pod.container.has_exited)
+        .filter_map(|pod| {
+            let mut errors = scene
+                .facts
+                .errors(pod)
+                .iter()
+                .rev()
+                .take(LAST_ERRORS)
+                .chain(&pod.container.obstacle);
+            errors.find_map(|error| {
+                scene.facts.configs_of(pod.component?).find_map(|config| {
+                    let (place, hint) = named(config, error)?;
+                    let text: String = format!("{} exits with an error about {place}", config.component.name());
+                    Some(
+                        Problem::new("C43", topic(config.component), &pod.node, text)
+                            .showing([format!("its log: {}", shortened(error))])
+                            .hint(hint),
+                    )
+                })
+            })
+        });
+    each.collect()
+}
+
+/// The place of the setting, and the step.
+fn named(config: &ComponentConfig, error: &str) -> Option<(String, Hints)> {
+    let is_named = |word: &str| word.len() > 2 && !["true", "false", "null"].contains(&word) && has_word(error, word);
+    let has_line = |setting: &Setting| has_word(error, &format!("{}:{}", setting.file, setting.line));
+    let edited = config.differences().find(|one| {
+        let is_new = |word: &&str| one.usual.as_ref().is_none_or(|usual| !has_word(&usual.text, word));
+        one.actual.as_ref().is_some_and(|own| {
+            has_line(own)
+                || own
+                    .value
+                    .split([' ', '=', ','])
+                    .chain([own.key.as_str()])
+                    .filter(is_new)
+                    .any(is_named)
+        })
+    });
+    if let Some(difference) = edited {
+        return Some((config.edit(&difference), config.reapply()));
+    }
+    // Without a reference, a word has to stand in quotes, or be a path or a flag.
+    let stands_out = |word: &str| {
+        is_named(word)
+            && (word.starts_with(['/', '-'])
+                || [('"', '"'), ('\'', '\''), ('[', ']')]
+                    .iter()
+                    .any(|(open, close)| error.contains(&format!("{open}{word}{close}"))))
+    };
+    let is_container = |setting: &Setting| config.object == config.workload && setting.value.starts_with('/');
+    let by_word = || {
+        config
+            .settings()
+            .find(|setting| !is_container(setting) && (stands_out(&setting.value) || stands_out(&setting.key)))
+    };
+    let setting: Setting = config.settings().find(has_line).or_else(by_word)?;
+    Some((config.place(&setting), config.editor()))
+}

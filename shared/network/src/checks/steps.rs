@@ -1,0 +1,208 @@
+//! The commands in hints. Those in quotes contain only double quotes themselves.
+
+use upkeep::{
+    hint::{Hints, on_node, run, say},
+    ui::{command, command_on},
+};
+use upkeep_node::health::methods::{Setting, is_plain};
+
+use super::Scene;
+use crate::{
+    decide::plan::{Batch, Tool},
+    facts::{Agent, Component, ComponentConfig, Family, Pod},
+    problem::Problem,
+    remedy::Remedy,
+};
+
+pub fn on_pod(verb: &str, pod: &Pod, more: &[&str]) -> String {
+    command_on(verb, "pod", &pod.id.name, Some(&pod.id.namespace), more)
+}
+
+pub fn restart(pod: &Pod) -> Hints {
+    run(
+        format!(
+            "restart {} there",
+            pod.component.map_or("it", |component| component.name())
+        ),
+        on_pod("kubectl delete", pod, &[]),
+    )
+}
+
+/// The restart of the agent on a node, after which it has this `effect`. With two CNIs, a pod could be the wrong one.
+pub fn restart_agent(scene: &Scene<'_>, node: &str, title: &str, effect: &str) -> Hints {
+    let text: String = format!("restart the pod of {title} there, so that it {effect}");
+    let agents = scene
+        .pods_on(node)
+        .filter(|pod| pod.component.is_some_and(Component::is_agent));
+    match Vec::from_iter(agents)[..] {
+        [pod] => run(text, on_pod("kubectl delete", pod, &[])),
+        _ => say(text),
+    }
+}
+
+pub fn rollout(namespace: &str, daemon_set: &str) -> Hints {
+    run(
+        "",
+        command(
+            "kubectl rollout restart",
+            ["-n", namespace, &format!("daemonset/{daemon_set}")],
+        ),
+    )
+}
+
+pub fn evacuate(node: &str) -> String {
+    command("kubectl evacuate", [node])
+}
+
+pub fn pods_on_node(node: &str) -> String {
+    command(
+        "kubectl get pods -A -o wide --field-selector",
+        [format!("spec.nodeName={node}").as_str()],
+    )
+}
+
+pub fn set_env(agent: &Agent, setting: &str) -> String {
+    command(
+        "kubectl set env",
+        ["-n", &agent.namespace, &format!("daemonset/{}", agent.name), setting],
+    )
+}
+
+pub fn patch_felix(field: &str, value: &str) -> Hints {
+    let patch: String = format!("spec: {{{field}: {value}}}");
+    run(
+        "",
+        format!(
+            "{} -p \"{patch}\"",
+            command("kubectl patch felixconfiguration default --type=merge", [])
+        ),
+    )
+}
+
+/// For the first few. A deletion ignores budgets, and loses what a pod without a controller has.
+pub fn recreate(pods: &[&Pod]) -> Hints {
+    let (safe, others): (Vec<&Pod>, Vec<&Pod>) = pods.iter().partition(|pod| pod.is_replaceable);
+    let (pods, text) = match safe.is_empty() {
+        true => (
+            others,
+            "save its manifest and the data of its emptyDir, and create the pod again after",
+        ),
+        false => (safe, "their controllers create the pods again after"),
+    };
+    let lines: Vec<String> = pods
+        .iter()
+        .take(3)
+        .map(|pod| on_pod("kubectl delete", pod, &[]))
+        .collect();
+    run(text, lines.join(" && "))
+}
+
+impl Problem {
+    /// For what a program sets up when it starts.
+    pub(super) fn by_restart(self, scene: &Scene<'_>, pod: &Pod) -> Self {
+        self.hint(restart(pod))
+            .repaired_by(scene.daemon_set(pod).map(|agent| Remedy::Restart(agent.clone())))
+    }
+
+    /// Each change has the arguments of `ip`, and those that undo it. These are empty if another undo includes them.
+    pub(super) fn by_ip(self, text: &str, changes: &[(String, String)]) -> Self {
+        let lines: Vec<String> = changes.iter().map(|(line, _)| format!("ip {line}")).collect();
+        let batch = |input: String| vec![Batch::new(Tool::Ip(Family::V4), input)];
+        let fix = Remedy::OnNode {
+            text: text.to_owned(),
+            batches: batch(changes.iter().map(|(line, _)| format!("{line}\n")).collect()),
+            undo: batch(
+                changes
+                    .iter()
+                    .rev()
+                    .filter(|(_, undo)| !undo.is_empty())
+                    .map(|(_, undo)| format!("{undo}\n"))
+                    .collect(),
+            ),
+        };
+        let hint: Hints = on_node(&self.node, lines.join(" && "));
+        match lines.iter().all(|line| is_plain(line)) {
+            true => self.hint(hint).repaired_by(Some(fix)),
+            false => self.hint(text),
+        }
+    }
+}
+
+pub fn set_up(link: &str) -> (String, String) {
+    (format!("link set {link} up"), format!("link set {link} down"))
+}
+
+impl ComponentConfig {
+    fn command(&self, verb: &str) -> String {
+        command(verb, [&self.object, "-n", &self.namespace])
+    }
+
+    pub(super) fn rollout(&self) -> String {
+        command("kubectl rollout restart", [&self.workload, "-n", &self.namespace])
+    }
+
+    fn then_restart(&self, line: &str) -> String {
+        if self.object == self.workload {
+            line.to_owned()
+        } else {
+            format!("{line} && {}", self.rollout())
+        }
+    }
+
+    pub(super) fn editor(&self) -> Hints {
+        run("to edit it", self.then_restart(&self.command("kubectl edit")))
+    }
+
+    pub(super) fn reapply(&self) -> Hints {
+        let line: String = format!(
+            "{} | {}",
+            self.command("kubectl apply view-last-applied"),
+            command("kubectl apply", ["-f", "-"])
+        );
+        run("to undo all edits since that apply", self.then_restart(&line))
+    }
+
+    /// For the first container of a DaemonSet.
+    pub(super) fn add_argument(&self, argument: &str) -> Hints {
+        if !is_plain(argument) {
+            return self.editor();
+        }
+        let patch: String = format!("[{{op: add, path: /spec/template/spec/containers/0/args/-, value: {argument}}}]");
+        run(
+            format!("to add {argument}"),
+            format!("{} --type=json -p \"{patch}\"", self.command("kubectl patch")),
+        )
+    }
+
+    /// In JSON, each file of a ConfigMap is one line.
+    pub(super) fn replace(&self, Setting { file, .. }: &Setting, old: &str, new: &str) -> Hints {
+        let is_unique: bool = self.files.get(file).is_some_and(|text| text.matches(old).count() == 1);
+        if !is_unique || !is_plain(old) || !is_plain(new) || self.object == self.workload {
+            return self.editor();
+        }
+        let (get, replace) = (
+            self.command("kubectl get -o json"),
+            command("kubectl replace", ["-f", "-"]),
+        );
+        run(
+            "to correct it",
+            self.then_restart(&format!("{get} | sed \"/^ *.{file}.:/s|{old}|{new}|\" | {replace}")),
+        )
+    }
+}
+
+/// Edits a file of the kubelet, and keeps a copy.
+pub fn edit_kubelet(node: &str, file: &str, script: &str) -> Hints {
+    let reload: &str = if file.contains("/systemd/") {
+        "systemctl daemon-reload && "
+    } else {
+        ""
+    };
+    on_node(
+        node,
+        format!(
+            "sed -i.bak \"{script}\" {} && {reload}systemctl restart kubelet",
+            upkeep::ui::quoted(file)
+        ),
+    )
+}

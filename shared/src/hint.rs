@@ -1,0 +1,230 @@
+//! What the user can do next. A hint is data, and its `Display` is the only place that words it.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::ui::list;
+
+/// How many nodes a hint names.
+const MOST_NODES: usize = 20;
+
+/// Where the command of a hint runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Place {
+    /// On the machine that runs the plugin.
+    Local,
+    /// On a node, as root.
+    Node,
+}
+
+/// One step. Its texts can come from a cluster, and are not escaped.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct Hint {
+    /// The advice, or what the command is for. It can be empty if there is a command.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    text: String,
+    #[serde(flatten)]
+    command: Option<Command>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct Command {
+    place: Place,
+    /// For [`Place::Node`]. If they are unknown, the text describes them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    nodes: Vec<String>,
+    #[serde(rename = "command")]
+    line: String,
+}
+
+/// The steps for one problem, in the order in which the user reads them. A string converts into advice without a command.
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Hints(Vec<Hint>);
+
+/// Advice without a command. An empty text gives no hint.
+pub fn say(text: impl Into<String>) -> Hints {
+    let text: String = text.into();
+    match text.is_empty() {
+        true => Hints::default(),
+        false => Hints(vec![Hint { text, command: None }]),
+    }
+}
+
+/// A command for the machine of the user. `text` says what it is for, and can be empty.
+pub fn run(text: impl Into<String>, command: impl Into<String>) -> Hints {
+    with_command(text.into(), Place::Local, Vec::new(), command.into())
+}
+
+/// A command for root on a node.
+pub fn on_node(node: &str, command: impl Into<String>) -> Hints {
+    on_nodes(&[node.to_owned()], command)
+}
+
+/// A command for root on each of these nodes.
+pub fn on_nodes(nodes: &[String], command: impl Into<String>) -> Hints {
+    with_command(String::new(), Place::Node, nodes.to_vec(), command.into())
+}
+
+/// A command for root on nodes whose names are unknown. `text` ends with their description, such as `on each server`.
+pub fn as_root(text: impl Into<String>, command: impl Into<String>) -> Hints {
+    with_command(text.into(), Place::Node, Vec::new(), command.into())
+}
+
+fn with_command(text: String, place: Place, nodes: Vec<String>, line: String) -> Hints {
+    let command = Some(Command { place, nodes, line });
+    Hints(vec![Hint { text, command }])
+}
+
+impl Hints {
+    /// Whether there is no step.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Adds steps at the end.
+    #[must_use]
+    pub fn and(mut self, more: impl Into<Self>) -> Self {
+        self.0.extend(more.into().0);
+        self
+    }
+
+    /// Adds steps that have to wait for these.
+    #[must_use]
+    pub fn then(self, mut later: Self) -> Self {
+        if let Some(Hint { text, .. }) = later.0.first_mut() {
+            *text = format!("then {text}").trim_end().to_owned();
+        }
+        self.and(later)
+    }
+
+    /// Puts a condition or a purpose before the first step: `if the first guess is right`, `to edit it`.
+    #[must_use]
+    pub fn prefixed(mut self, words: impl Into<String>) -> Self {
+        let words: String = words.into();
+        if let Some(Hint { text, .. }) = self.0.first_mut().filter(|_| !words.is_empty()) {
+            *text = if text.is_empty() {
+                words
+            } else {
+                format!("{words}, {text}")
+            };
+        }
+        self
+    }
+
+    /// The same steps, with those for the node `own` on all of `nodes`.
+    #[must_use]
+    pub fn moved(mut self, own: &str, nodes: &[String]) -> Self {
+        let commands = self.0.iter_mut().filter_map(|hint| hint.command.as_mut());
+        for command in commands.filter(|command| command.nodes == [own]) {
+            command.nodes = nodes.to_vec();
+        }
+        self
+    }
+}
+
+impl fmt::Display for Hint {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text: &str = &self.text;
+        let Some(Command { place, nodes, line }) = &self.command else {
+            return out.write_str(text);
+        };
+        let of_place: String = match (place, nodes.as_slice()) {
+            (Place::Local, _) => String::new(),
+            (Place::Node, []) => "as root".to_owned(),
+            (Place::Node, [node]) => format!("on node {node}, as root"),
+            (Place::Node, _) => format!("on each of the nodes {}, as root", list(nodes, MOST_NODES)),
+        };
+        match (text, of_place.as_str()) {
+            // Quotes around a command would be confused with its own.
+            ("", "") if line.contains('\'') => out.write_str(line),
+            (_, "") if line.contains('\'') => write!(out, "{text}: {line}"),
+            ("", "") => write!(out, "run '{line}'"),
+            (only, "") | ("", only) => write!(out, "{only}: '{line}'"),
+            _ => write!(out, "{text}, {of_place}: '{line}'"),
+        }
+    }
+}
+
+impl fmt::Display for Hints {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&Vec::from_iter(self.0.iter().map(Hint::to_string)).join("; "))
+    }
+}
+
+impl From<String> for Hints {
+    fn from(text: String) -> Self {
+        say(text)
+    }
+}
+
+impl From<&str> for Hints {
+    fn from(text: &str) -> Self {
+        say(text)
+    }
+}
+
+impl From<&Self> for Hints {
+    fn from(hints: &Self) -> Self {
+        hints.clone()
+    }
+}
+
+/// For the hint of an [`Error`](crate::Error).
+impl From<Hints> for String {
+    fn from(hints: Hints) -> Self {
+        hints.to_string()
+    }
+}
+
+impl From<&Hints> for String {
+    fn from(hints: &Hints) -> Self {
+        hints.to_string()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn each_form_has_its_words() {
+        let both: [String; 2] = ["a", "b"].map(str::to_owned);
+        for (hints, wanted) in [
+            (say("wait").and(""), "wait"),
+            (run("", "kubectl get nodes"), "run 'kubectl get nodes'"),
+            (run("", "kubectl patch -p '{}'"), "kubectl patch -p '{}'"),
+            (
+                run("to see why", "x").prefixed("if it fails"),
+                "if it fails, to see why: 'x'",
+            ),
+            (say("a").then(say("b")).then(run("", "x")), "a; then b; then: 'x'"),
+            (as_root("on each server", "x"), "on each server, as root: 'x'"),
+            (
+                on_node("a", "x").prefixed("to edit it"),
+                "to edit it, on node a, as root: 'x'",
+            ),
+            (
+                on_node("a", "x").and(on_node("c", "y")).moved("a", &both),
+                "on each of the nodes a, b, as root: 'x'; on node c, as root: 'y'",
+            ),
+        ] {
+            assert_eq!(hints.to_string(), wanted);
+        }
+    }
+
+    #[test]
+    fn json_has_the_command_apart_from_its_text() {
+        let hints: Hints = say("keep its data").and(on_node("a", "x")).and(run("then", "y"));
+        let wanted = json!([
+            {"text": "keep its data"},
+            {"place": "node", "nodes": ["a"], "command": "x"},
+            {"text": "then", "place": "local", "command": "y"},
+        ]);
+        assert_eq!(json!(hints), wanted);
+        assert_eq!(serde_json::from_value::<Hints>(wanted).ok(), Some(hints));
+    }
+}
