@@ -14,7 +14,8 @@ kubespray_folders() {
 		sed -i s,/etc/kubernetes/pki,/etc/kubernetes/ssl, /var/lib/kubelet/config.yaml
 	SH
 	with_new_control_plane <<<'sed -i s,/etc/kubernetes/pki,/etc/kubernetes/ssl, manifests/*.yaml'
-	stored_setting 's,/etc/kubernetes/pki,/etc/kubernetes/ssl,'
+	# The kubelet can start the old API server once more, before it sees the new manifest.
+	eventually stored_setting 's,/etc/kubernetes/pki,/etc/kubernetes/ssl,'
 }
 
 # Its own unit and files, without kubeadm's drop-in. The programs are in /usr/local/bin.

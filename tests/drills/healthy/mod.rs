@@ -41,8 +41,8 @@ enum Hidden {
     Etcd,
     /// Policies deny the packets of the probe.
     Traffic,
-    /// The API server denies the pods that would replace those of w1.
-    Replacements,
+    /// The API server denies the pods that would replace those of w1, and the pod that tests a node.
+    NewPods,
 }
 
 impl Hidden {
@@ -51,7 +51,11 @@ impl Hidden {
             Self::Nothing => false,
             Self::Etcd => line == STATUS && ran.stdout.starts_with("UNKNOWN") && !ran.stdout.contains("CRIT"),
             Self::Traffic => line == DOCTOR && ran.code == Some(4) && finding(ran).is_none(),
-            Self::Replacements => line == REBOOT && ran.code == Some(3) && ran.stderr.contains("denies a replacement"),
+            Self::NewPods => {
+                let code: i32 = if line == REBOOT { 3 } else { 4 };
+                let reasons: [&str; 2] = ["Pod Security forbids", "denies a replacement"];
+                ran.code == Some(code) && reasons.iter().any(|reason| ran.stderr.contains(reason))
+            }
         }
     }
 }
@@ -92,7 +96,7 @@ const OTHERS: [Difference; 15] = [
         ..on("w1", "default-deny")
     },
     Difference {
-        hides: Hidden::Replacements,
+        hides: Hidden::NewPods,
         ..on("w1", "restricted-pods")
     },
 ];

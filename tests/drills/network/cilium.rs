@@ -98,7 +98,7 @@ pub fn prepare(site: &Site) {
         refused.hint("kubectl set env")
     ));
     site.sh("cp1", &refused.hint("sysctl"));
-    site.paste(&format!("{} --yes", manual(">cilium.yaml")))
+    site.paste(&format!("{} --yes {ACCEPTED}", manual(">cilium.yaml")))
         .expect(4)
         .says("daemonset/calico-node configured")
         .says("node/w1 has rp_filter=2")
