@@ -35,6 +35,8 @@ mod from_outside;
 mod help;
 #[path = "evacuate/kubeconfigs.rs"]
 mod kubeconfigs;
+#[path = "evacuate/large.rs"]
+mod large;
 #[path = "evacuate/library.rs"]
 mod library;
 #[path = "evacuate/machines/mod.rs"]

@@ -1,8 +1,12 @@
 //! After a run: finds replacement pods and leftovers of deleted nodes, and shows the report.
 
-use std::{collections::BTreeSet, rc::Rc, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+    time::Duration,
+};
 
-use k8s_openapi::api::core::v1 as core;
+use kube::{api::ListParams, core::Selector};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use upkeep::{
     Error, Exit, Result,
@@ -17,13 +21,14 @@ use crate::{
     drive::{Ended, saving::RunBackup},
     engine::{State, event::Outcome, states::NodeState},
     facts::{Budget, Owner, Uid, WorkloadName},
-    gather::{Lists, obstacles, sandboxes},
+    gather::{Lists, obstacles, pods, sandboxes},
     leftovers::leftovers,
     preflight::{capacity::Fit, preview::Preview},
     render::{self, document, moves::Candidate},
     rules::{
         aftermath::{Aftermath, Placed},
         options::{Options, Verb},
+        related::PodQueries,
     },
 };
 
@@ -40,6 +45,8 @@ pub struct After<'a> {
     pub preview: &'a Preview,
     /// Pods that existed before the run, so they are not replacements.
     pub before: BTreeSet<Uid>,
+    /// See [`crate::facts::Facts::selectors`].
+    pub selectors: BTreeMap<Uid, Selector>,
     pub saving: Rc<RunBackup>,
     pub verb: Verb,
     /// Whether the caller continues with the empty nodes.
@@ -151,7 +158,7 @@ impl After<'_> {
         let mut owners: BTreeSet<Placed<'_>> = owners
             .filter(|(owner, _)| owner.kind != "Job" && !owner.is_daemon_set())
             .collect();
-        let listing = successors(&self.lists, state, patience);
+        let listing = self.successors(state, patience);
         let end: Instant = match outcome {
             Outcome::Deadline if !state.blocking_budgets().is_empty() => Instant::now() + FOR_CAUSES,
             _ => Instant::now() + patience,
@@ -175,6 +182,20 @@ impl After<'_> {
             .retain(|(Owner { uid, .. }, _)| !sound.contains(uid) || (doubtful.contains(uid) && !placed.contains(uid)));
         let causes: Option<Causes> = self.causes(&owners, Vec::new(), end).await;
         (Some(pods), causes.unwrap_or_else(|| unchecked(&owners)))
+    }
+
+    /// The pods of the workloads that have lost one. They are only for the report: if they cannot be read in time, it
+    /// does not mention replacements.
+    async fn successors(&self, state: &State, patience: Duration) -> Option<Vec<Candidate>> {
+        let mut queries = PodQueries::default();
+        for gone in state.departed() {
+            if let (Some(namespace), Some(owner)) = (&gone.pod.namespace, &gone.owner) {
+                queries.add_replicas(namespace, owner, &self.selectors);
+            }
+        }
+        let (queries, everywhere) = (queries.into_lists(), ListParams::default());
+        let reading = pods::matching::<Candidate>(&self.lists, &queries, &everywhere);
+        tokio::time::timeout(patience, reading).await.ok()?.ok()
     }
 
     /// The controllers of the pods for which preflight has found no room.
@@ -244,16 +265,4 @@ fn exit_of(outcome: Outcome) -> Exit {
         Outcome::Deadline => Exit::Deadline,
         Outcome::Interrupted => Exit::Interrupted,
     }
-}
-
-/// All pods in the namespaces of the evicted pods, to find their replacements. They are only for the report: if they
-/// cannot be read in time, it does not mention replacements.
-async fn successors(lists: &Lists, state: &State, patience: Duration) -> Option<Vec<Candidate>> {
-    let departed = state.departed().iter();
-    let namespaces: BTreeSet<&str> = departed.filter_map(|d| d.pod.namespace.as_deref()).collect();
-    if namespaces.is_empty() {
-        return Some(Vec::new());
-    }
-    let reading = lists.within::<core::Pod, Candidate>(&namespaces);
-    tokio::time::timeout(patience, reading).await.ok()?.ok()
 }

@@ -42,7 +42,7 @@ pub use self::{
     preflight::{
         other_managers::{KURED_LOCK, kured_holds},
         preview::Preview,
-        removal::{etcd::has_role, is_control_plane},
+        removal::etcd::has_role,
     },
     render::document,
     roll::Roll,

@@ -1,6 +1,7 @@
 //! The plan of an evacuation, made before the first change, and its run.
 
 mod extras;
+mod reading;
 
 use std::{
     cell::{Cell, RefCell},
@@ -9,7 +10,6 @@ use std::{
     time::Duration,
 };
 
-use futures::future::{OptionFuture, join, try_join};
 use upkeep::{
     Error, Exit, Result,
     access::Right,
@@ -22,6 +22,7 @@ use upkeep::{
     ui::Ui,
 };
 
+use self::reading::{Reading, Rights, with_progress};
 use crate::{
     after::After,
     confirm,
@@ -100,8 +101,13 @@ impl Plan {
 
         // managedFields show who has cordoned a node.
         let locks = Locks::new(&connection.with_managed_fields().client, me, &options.take_over);
-        let read = gathered(ui, connection, &options, &locks);
-        let (facts, support) = time.reading(read).await?;
+        let lists = Lists::new(connection, options.chunk);
+        let read = reading::read(ui, connection, &lists, &options, &locks);
+        let Reading {
+            mut facts,
+            support,
+            rights,
+        } = time.reading(with_progress(ui, connection, read)).await?;
         let verb = match support {
             Some(_) if !options.disable_eviction => Verb::Evict,
             _ => Verb::Delete,
@@ -121,14 +127,14 @@ impl Plan {
                 .map(|pod| pod.uid.clone())
                 .collect()
         });
-        let mut preview = preflight::preview::preview(&facts, &settings);
+        let checked = reading::preview(&lists, &mut facts, &settings);
+        let mut preview: Preview = time.reading(with_progress(ui, connection, checked)).await?;
         preview.findings.extend(gather::gaps(&facts));
         time.reading(extras::check_admission(connection, &facts, &settings, &mut preview))
             .await?;
         if settings.options.dry_run != DryRun::None {
             let stopping = facts.on_targets().filter(|pod| pod.deletion.is_some());
             let stopping = stopping.map(|pod| (pod.reference(), pod.node.clone())).collect();
-            let lists = Lists::new(connection, settings.options.chunk);
             let failing = async { Ok(gather::sandboxes::failing(&lists, stopping).await) };
             preview.findings.extend(time.reading(failing).await?.into_values());
         }
@@ -167,7 +173,7 @@ impl Plan {
             is_confirmed: Cell::new(false),
         };
         if !plan.is_empty() {
-            plan.permitted(ui).await?;
+            plan.permitted(ui, rights).await?;
         }
         Ok(plan)
     }
@@ -234,25 +240,20 @@ impl Plan {
     }
 
     /// Checks the permissions of the user, and whether the API server would accept the cordon.
-    async fn permitted(&self, ui: &Ui) -> Result<()> {
+    async fn permitted(&self, ui: &Ui, known: Rights) -> Result<()> {
         let Self { driver, preview, .. } = self;
         let options = &self.settings.options;
-        // Where the cordons are tried, they show whether the user may patch the nodes.
-        let tries = options.dry_run == DryRun::None && preview.refusals().next().is_none();
-        let rights = |patch| rights(&driver.connection, preview, &self.settings, patch);
-        let cordons = tries.then(|| probe::cordons(&driver.locks, &self.facts, &driver.wish));
-        let permitted = async {
-            // Both run at the same time to save a round trip.
-            let (others, cordons) = join(rights(!tries), OptionFuture::from(cordons)).await;
-            let cordons = cordons.unwrap_or_default();
-            if cordons.forbidden {
-                // Names all missing permissions.
-                rights(true).await?;
-            }
-            others.map(|()| cordons.denied)
-        };
+        // Where the cordons were tried, they show whether the user may patch the nodes.
+        let cordons = known.cordons.filter(|_| preview.refusals().next().is_none());
+        let mut rights: Vec<Right> = rights(preview, &self.settings);
+        rights.retain(|right| !(known.may_evict && *right == access::EVICT_PODS));
+        if cordons.as_ref().is_none_or(|cordons| cordons.forbidden) {
+            rights.insert(0, access::PATCH_NODES);
+        }
+        let namespaces: BTreeSet<String> = preview.going().filter_map(|p| p.pod.namespace.clone()).collect();
+        let permitted = access::require(&driver.connection, rights, &preview.nodes, &namespaces);
         let denied = match self.time.reading(permitted).await {
-            Ok(denied) => denied,
+            Ok(()) => cordons.unwrap_or_default().denied,
             // Users with read access still get the preview.
             Err(error) if options.dry_run == DryRun::Client && !error.causes().is_empty() => {
                 let missing = error.causes().join("; ");
@@ -331,7 +332,7 @@ impl Plan {
         let Self {
             mut driver,
             mut settings,
-            facts,
+            mut facts,
             preview,
             time,
             ..
@@ -342,6 +343,7 @@ impl Plan {
         settings.options.accepted_outages.extend(foreseen);
         driver.then = then;
         let plan = preflight::plan::plan(&facts, &settings, &preview);
+        let selectors = std::mem::take(&mut facts.selectors);
         // Frees memory: from here on, only the state of the engine is needed.
         drop(facts);
         let options = settings.options.clone();
@@ -351,6 +353,7 @@ impl Plan {
             lists: Lists::new(&driver.connection, options.chunk),
             preview: &preview,
             before: plan.before.clone(),
+            selectors,
             saving: Rc::clone(&driver.saving),
             verb: settings.verb,
             has_step: settings.has_step,
@@ -390,43 +393,13 @@ pub async fn greet(ui: &Ui, connection: &Connection) -> Server {
     server
 }
 
-/// Reads the cluster. Shows a progress line if that takes longer than a second.
-async fn gathered(
-    ui: &Ui,
-    connection: &Connection,
-    options: &Options,
-    locks: &Locks,
-) -> Result<(Facts, Option<&'static str>)> {
-    let support = async {
-        let release = greet(ui, connection).await.release();
-        let version = connection.eviction_version(release).await;
-        Ok((release, version.map_err(|error| connection.explain(&error))?))
-    };
-    let reading = async {
-        // Without optimisation, each caller has several copies of a future on its stack, and a thread has only 2 MiB.
-        let facts = Box::pin(gather::gather(connection, options, locks));
-        let (facts, (release, support)) = try_join(facts, support).await?;
-        Ok((Facts { release, ..facts }, support))
-    };
-    let mut reading = std::pin::pin!(reading);
-    let patience = Duration::from_secs(1);
-    if let Ok(done) = tokio::time::timeout(patience, &mut reading).await {
-        return done;
-    }
-    // The line disappears when it is dropped.
-    let live = ui.live();
-    live.set(&format!("reading the cluster at {}", connection.server));
-    reading.await
-}
-
-/// Checks the permissions that the run cannot do without. `patch`: also that to patch nodes.
-async fn rights(connection: &Connection, preview: &Preview, settings: &Settings, patch: bool) -> Result<()> {
-    let mut rights: Vec<Right> = patch.then_some(access::PATCH_NODES).into_iter().collect();
+/// The permissions that the run cannot do without, besides that to patch nodes.
+fn rights(preview: &Preview, settings: &Settings) -> Vec<Right> {
+    let mut rights: Vec<Right> = Vec::new();
     if settings.options.delete {
         rights.push(access::DELETE_NODES);
     }
-    let namespaces: BTreeSet<String> = preview.going().filter_map(|p| p.pod.namespace.clone()).collect();
-    if !namespaces.is_empty() {
+    if preview.going().next().is_some() {
         if settings.verb == Verb::Evict {
             rights.push(access::EVICT_PODS);
         }
@@ -441,7 +414,7 @@ async fn rights(connection: &Connection, preview: &Preview, settings: &Settings,
             rights.push(access::PATCH_AUTOSCALERS);
         }
     }
-    access::require(connection, rights, &preview.nodes, &namespaces).await
+    rights
 }
 
 /// The findings to show before the run starts: warnings, single replicas, and the pods that stay.

@@ -126,7 +126,7 @@ fn b06_a_429_without_a_cause_is_throttling_and_no_budget() {
 }
 
 #[test]
-fn b15_110_pods_take_at_most_134_requests() {
+fn b15_110_pods_take_at_most_136_requests() {
     let cluster = Cluster::shared();
     let ns = cluster.namespace("b15");
     let [a, b] = ns.nodes(["a", "b"]);
@@ -144,7 +144,7 @@ fn b15_110_pods_take_at_most_134_requests() {
         .map(|r| (&r.verb, &r.uri))
         .collect();
     assert_eq!(requests.len() - shown.len(), 110, "one eviction for each pod");
-    assert!(shown.len() <= 24, "{} requests besides: {shown:#?}", shown.len());
+    assert!(shown.len() <= 26, "{} requests besides: {shown:#?}", shown.len());
     assert_eq!(ran.stdout.lines().filter(|l| l.ends_with(" evicted")).count(), 110);
     crate::scene::wait_all_on(&ns, &b, 110);
 }

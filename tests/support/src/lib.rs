@@ -34,6 +34,7 @@ mod audit;
 mod binaries;
 mod certs;
 mod cluster;
+mod crowd;
 mod etcd;
 mod felix;
 pub mod gate;

@@ -10,7 +10,8 @@ use std::time::Duration;
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::watch;
+use tokio::sync::{mpsc, watch};
+use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::ports;
@@ -92,7 +93,7 @@ impl Link {
         self.state.send_replace(State::Stalled);
     }
 
-    /// Delays each part of each response.
+    /// Delays each response by this time, like a long distance.
     pub fn delay(&self, delay: Duration) {
         self.state.send_replace(State::Open(delay));
     }
@@ -168,21 +169,32 @@ async fn pump(
     mut state: watch::Receiver<State>,
     is_reply: bool,
 ) -> io::Result<()> {
-    let mut buffer = vec![0; 64 * 1024];
-    loop {
-        let length = from.read(&mut buffer).await?;
-        if length == 0 {
-            return Ok(());
+    // Bytes that are sent together travel together, so reading does not wait for the delay.
+    let (sender, mut in_flight) = mpsc::channel::<(Instant, Vec<u8>)>(256);
+    let read = async move {
+        let mut buffer = vec![0; 64 * 1024];
+        while let Ok(length @ 1..) = from.read(&mut buffer).await {
+            if sender.send((Instant::now(), buffer[..length].to_vec())).await.is_err() {
+                break;
+            }
         }
-        let now = state
-            .wait_for(|state| *state != State::Stalled)
-            .await
-            .map(|state| *state);
-        match now {
-            Ok(State::Open(delay)) if is_reply => tokio::time::sleep(delay).await,
-            Ok(_) => {}
-            Err(_) => return Ok(()),
+        drop(sender);
+        std::future::pending().await
+    };
+    let write = async {
+        while let Some((sent, bytes)) = in_flight.recv().await {
+            let now = state.wait_for(|state| *state != State::Stalled).await;
+            match now.map(|state| *state) {
+                Ok(State::Open(delay)) if is_reply => tokio::time::sleep_until(sent + delay).await,
+                Ok(_) => {}
+                Err(_) => break,
+            }
+            to.write_all(&bytes).await?;
         }
-        to.write_all(&buffer[..length]).await?;
+        Ok(())
+    };
+    tokio::select! {
+        result = read => result,
+        result = write => result,
     }
 }

@@ -3,7 +3,7 @@
 use k8s_openapi::api::core::v1 as core;
 use kube::{Api, api::ListParams};
 use upkeep::{Result, ssh::address};
-use upkeep_drain::{Nodes, has_role, is_control_plane, on_node};
+use upkeep_drain::{Nodes, has_role, on_node};
 
 use super::{
     Work,
@@ -28,7 +28,7 @@ impl From<core::Node> for Node {
             ready: node.ready,
             is_cordoned: node.unschedulable,
             reason: node.evacuation().and_then(|evacuation| evacuation.reason),
-            is_control_plane: is_control_plane(&node),
+            is_control_plane: node.is_control_plane(),
             has_etcd_role: has_role(&node),
             system: format!("{} {}", info.kubelet_version, info.os_image),
             runtime: info.container_runtime_version,

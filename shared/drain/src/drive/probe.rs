@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     engine::event::Reply,
-    facts::{Facts, Node, evacuation::Announcement},
+    facts::{Node, evacuation::Announcement},
     gather::{in_short, locks::Locks},
 };
 
@@ -76,8 +76,8 @@ pub struct Cordons {
 }
 
 /// Sends the patches that will cordon the nodes, as dry runs.
-pub async fn cordons(locks: &Locks, facts: &Facts, wish: &Announcement) -> Cordons {
-    let asked = facts.targets.iter().map(async |node| {
+pub async fn cordons(locks: &Locks, nodes: &[Node], wish: &Announcement) -> Cordons {
+    let asked = nodes.iter().map(async |node| {
         let probe = probe(locks, node, wish, false).await;
         (node.name.clone(), reply::read(probe.cordon))
     });

@@ -45,6 +45,7 @@ pub struct Extension {
 
 #[derive(Debug, Clone, Default)]
 pub struct Services {
+    /// In the namespaces of webhooks, and of the pods on the nodes to be drained.
     pub endpoints: Seen<BTreeMap<Service, Vec<Endpoint>>>,
     /// Read only if a Service has all its endpoints on the nodes to be drained.
     pub apis: Seen<Vec<Extension>>,

@@ -91,6 +91,11 @@ impl Budget {
         self.selects(&pod.namespace, &pod.labels)
     }
 
+    /// `None` if it matches no pod.
+    pub fn selector(&self) -> Option<&Selector> {
+        self.selector.as_ref()
+    }
+
     /// The budget as this server means it: in policy/v1beta1, an empty selector matches no pod.
     pub fn served_by(mut self, connection: &Connection) -> Self {
         self.is_beta = connection.uses_beta_of("policy/v1");

@@ -6,6 +6,7 @@ use k8s_openapi::{
     api::{core::v1 as api, storage::v1::VolumeAttachment},
     jiff::Timestamp,
 };
+use kube::core::Selector;
 use upkeep::{
     about::Minor,
     client::Lost,
@@ -119,22 +120,28 @@ pub struct Facts {
     /// The nodes to be drained, in the order of the command line.
     pub targets: Vec<Node>,
     pub nodes: Seen<Vec<Node>>,
-    /// All pods; if `elsewhere` is unknown, only those of the nodes to be drained.
+    /// The pods of the nodes to be drained, those of the `sample`, and those of
+    /// [`PodQueries::for_checks`](crate::rules::related::PodQueries::for_checks).
     pub pods: Vec<Pod>,
-    /// Whether `pods` contains the pods of other nodes.
+    /// Whether `pods` contains pods of other nodes.
     pub elsewhere: Seen<()>,
+    /// The other nodes of which all pods were read. `None` means every node.
+    pub sample: Option<BTreeSet<String>>,
     /// With `--pod-selector`: UIDs of the pods on the targets that match.
     pub selected: Option<BTreeSet<Uid>>,
     /// Nodes to be drained that another run has locked.
     pub claimed: Vec<Claimed>,
+    /// In the namespaces of the pods on the nodes to be drained.
     pub budgets: Seen<Vec<Budget>>,
     /// Read only if a pod on the nodes to be drained belongs to one.
     pub daemon_sets: Seen<Vec<Meta>>,
-    /// UIDs of controllers by kind (ReplicaSet, StatefulSet, Job, ReplicationController), for the kinds that own pods
-    /// on the nodes to be drained.
+    /// The controllers of the pods on the nodes to be drained that exist: their UIDs by kind (ReplicaSet, StatefulSet,
+    /// Job, ReplicationController).
     pub controllers: BTreeMap<&'static str, Seen<BTreeSet<Uid>>>,
-    /// Of the controllers in [`Facts::last_replicas`], by UID.
+    /// Of these controllers, by UID.
     pub templates: BTreeMap<Uid, Template>,
+    /// What selects the replicas of their workloads, by the UID of the controller.
+    pub selectors: BTreeMap<Uid, Selector>,
     /// Controllers of pods whose budgets allow no disruption now.
     pub workloads: Workloads,
     /// Jobs in the namespaces of Job pods on the nodes to be drained.

@@ -28,7 +28,7 @@ pub use job::{JOB, Job, Jobs};
 pub use node::{CORDONED, Node, OUT_OF_SERVICE, OUT_OF_SERVICE_TAINT, OutOfService};
 #[cfg(test)]
 pub use pod::Phase;
-pub use pod::{Claim, Owner, Pod, UNSCHEDULABLE_TAINT, tolerates};
+pub use pod::{Claim, DNS_LABELS, Owner, Pod, UNSCHEDULABLE_TAINT, tolerates};
 pub use quantity::{Milli, Resources, milli};
 pub use replicas::WorkloadName;
 pub use scaling::{Quota, Scaling};

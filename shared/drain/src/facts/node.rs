@@ -19,6 +19,14 @@ pub const OUT_OF_SERVICE_TAINT: &str = upkeep::node::OUT_OF_SERVICE;
 /// Annotation: which run set the out-of-service taint. Stays as long as the taint.
 pub const OUT_OF_SERVICE: &str = "kubectl-upkeep/out-of-service";
 
+/// Labels of control plane nodes: the usual one, and those of kubeadm before 1.20, RKE and MicroK8s.
+const CONTROL_PLANE: [&str; 4] = [
+    "node-role.kubernetes.io/control-plane",
+    "node-role.kubernetes.io/master",
+    "node-role.kubernetes.io/controlplane",
+    "node.kubernetes.io/microk8s-controlplane",
+];
+
 /// What a drain needs to know of a Node.
 #[derive(Debug, Clone)]
 pub struct Node {
@@ -79,6 +87,11 @@ impl Node {
     /// Its kind and name.
     pub fn reference(&self) -> ObjRef {
         ObjRef::cluster("node", &self.name, &self.uid)
+    }
+
+    /// By its labels.
+    pub fn is_control_plane(&self) -> bool {
+        CONTROL_PLANE.iter().any(|label| self.labels.contains_key(*label))
     }
 
     /// What an evacuation recorded on it.

@@ -34,7 +34,7 @@ pub async fn ebpf_nodes(lists: &Lists, facts: &Facts) -> Result<Seen<BTreeSet<St
         Some((name.to_owned(), object["spec"]["bpfEnabled"].as_bool()?))
     };
     let (agents, settings) = futures::join!(
-        on_each(&facts.targets, |here| lists
+        on_each(facts.targets.iter().map(|node| &node.name), |here| lists
             .whole::<core::Pod, core::Pod>(here.labels("k8s-app=calico-node"))),
         lists.of_kind(&kind, "felixconfigurations", None, setting),
     );

@@ -17,30 +17,50 @@ use upkeep::{Result, client::Item, report::Seen};
 
 use super::{Lists, lists::only_if};
 use crate::{
-    facts::{Facts, Job, Jobs, Volume, Volumes, Webhook},
+    facts::{Facts, Job, Jobs, Pod, Volume, Volumes, Webhook},
     rules::jobs,
 };
 
 /// Namespace of the leases of medik8s' remediation operators, one per node.
 const LEASE_NAMESPACE: &str = "medik8s-leases";
 
-pub async fn complete(lists: &Lists, facts: &mut Facts, delete: bool) -> Result<()> {
-    let needs_volumes = delete || facts.on_targets().any(|pod| !pod.claims.is_empty());
-    let of_jobs = facts.on_targets().filter(|pod| jobs::may_finish(pod));
-    let job_namespaces: BTreeSet<&str> = of_jobs.map(|pod| pod.namespace.as_str()).collect();
-    let (volumes, jobs, maintenances, leases) = futures::join!(
-        only_if(needs_volumes, volumes(lists)),
-        running_jobs(lists, &job_namespaces),
-        maintenances(lists),
-        leases(lists),
-    );
-    facts.volumes = volumes?;
-    facts.jobs = jobs?;
-    let (namespaces, limits) = futures::try_join!(namespaces(lists, facts), volume_limits(lists, facts))?;
-    facts.namespaces = namespaces;
-    facts.volume_limits = limits;
-    facts.maintenances = maintenances;
-    facts.leases = leases;
+/// What the pods on the nodes to be drained need, and the maintenance of others.
+pub struct Details {
+    volumes: Seen<Volumes>,
+    jobs: Seen<Jobs>,
+    maintenances: BTreeMap<String, String>,
+    leases: BTreeMap<String, String>,
+}
+
+impl Details {
+    pub async fn read(lists: &Lists, pods: &[&Pod], delete: bool) -> Result<Self> {
+        let needs_volumes: bool = delete || pods.iter().any(|pod| !pod.claims.is_empty());
+        let of_jobs = pods.iter().filter(|pod| jobs::may_finish(pod));
+        let job_namespaces: BTreeSet<&str> = of_jobs.map(|pod| pod.namespace.as_str()).collect();
+        let (volumes, jobs, maintenances, leases) = futures::join!(
+            only_if(needs_volumes, volumes(lists)),
+            running_jobs(lists, &job_namespaces),
+            maintenances(lists),
+            leases(lists),
+        );
+        Ok(Self {
+            volumes: volumes?,
+            jobs: jobs?,
+            maintenances,
+            leases,
+        })
+    }
+
+    pub fn add_to(self, facts: &mut Facts) {
+        (facts.volumes, facts.jobs) = (self.volumes, self.jobs);
+        (facts.maintenances, facts.leases) = (self.maintenances, self.leases);
+    }
+}
+
+/// Adds what depends on the pods of other nodes, too.
+pub async fn complete(lists: &Lists, facts: &mut Facts) -> Result<()> {
+    (facts.namespaces, facts.volume_limits) =
+        futures::try_join!(namespaces(lists, facts), volume_limits(lists, facts))?;
     Ok(())
 }
 

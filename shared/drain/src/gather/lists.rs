@@ -2,7 +2,7 @@
 //! object does not fail the list.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fmt::Debug,
     sync::{Arc, Mutex, PoisonError},
 };
@@ -15,8 +15,10 @@ use kube::{
     core::{NamespaceResourceScope, Request},
 };
 use serde::de::DeserializeOwned;
+use tokio::sync::Semaphore;
 use upkeep::{
     Error, Result,
+    args::is_subdomain,
     client::{Connection, Decoded, Item, Name, Unread, pages},
     report::{ObjRef, Seen},
 };
@@ -27,7 +29,11 @@ use crate::facts::{Meta, Partial};
 pub type Nodes = Api<Item<core::Node>>;
 
 /// For more namespaces, one list of the whole cluster is cheaper.
-const FEW: usize = 8;
+const MOST_NAMESPACES: usize = 64;
+/// For more objects of a namespace, one list of all is cheaper than a request for each.
+const MOST_NAMES: usize = 32;
+/// How many lists are read at the same time. Each needs a connection, and macOS allows 256 open files.
+const AT_ONCE: usize = 64;
 
 /// Limits a list of pods to those of one node.
 pub fn on_node(node: &str) -> ListParams {
@@ -45,6 +51,7 @@ pub struct Lists {
     connection: Connection,
     chunk: u32,
     partial: Arc<Mutex<BTreeSet<Partial>>>,
+    turns: Arc<Semaphore>,
 }
 
 impl Lists {
@@ -54,6 +61,7 @@ impl Lists {
             connection: connection.clone(),
             chunk,
             partial: Arc::default(),
+            turns: Arc::new(Semaphore::new(AT_ONCE)),
         }
     }
 
@@ -109,6 +117,7 @@ impl Lists {
             }
             found.object.and_then(&keep)
         };
+        let _turn = self.turns.acquire().await;
         pages(fetch, ListParams::default(), self.chunk, read).await
     }
 
@@ -168,6 +177,7 @@ impl Lists {
             }
             item.has_name().then(|| of(item.into_inner()))
         };
+        let _turn = self.turns.acquire().await;
         pages(async |params| api.list(&params).await, params, self.chunk, read).await
     }
 
@@ -191,14 +201,58 @@ impl Lists {
     where
         K: Listed + Resource<Scope = NamespaceResourceScope>,
     {
-        if namespaces.len() > FEW {
+        if namespaces.len() > MOST_NAMESPACES {
             return self.all::<K, T>(params).await;
         }
-        let each = namespaces.iter().map(|namespace| {
-            let (api, params) = (Api::<Item<K>>::namespaced(self.client(), namespace), params.clone());
-            async move { self.read(&api, params, T::from).await }
+        let scopes = namespaces.iter().map(|namespace| (Some(*namespace), params.clone()));
+        self.each::<K, T>(scopes, T::from).await
+    }
+
+    /// The objects with these names, by namespace, and possibly others. It needs only the permission to list.
+    ///
+    /// # Errors
+    /// The server's.
+    pub async fn named<K, T>(&self, names: &BTreeMap<&str, BTreeSet<&str>>, of: impl Fn(K) -> T) -> kube::Result<Vec<T>>
+    where
+        K: Listed + Resource<Scope = NamespaceResourceScope>,
+    {
+        if names.len() > MOST_NAMESPACES {
+            return self.each([(None, ListParams::default())], of).await;
+        }
+        let mut scopes: Vec<(Option<&str>, ListParams)> = Vec::new();
+        for (namespace, names) in names {
+            if names.len() > MOST_NAMES {
+                scopes.push((Some(namespace), ListParams::default()));
+                continue;
+            }
+            // An ownerReference can contain any text, but no object has such a name.
+            let valid = names.iter().filter(|name| is_subdomain(name));
+            let by_name = valid.map(|name| ListParams::default().fields(&format!("metadata.name={name}")));
+            scopes.extend(by_name.map(|params| (Some(*namespace), params)));
+        }
+        self.each(scopes, of).await
+    }
+
+    /// Several lists at the same time, each of one namespace or of the whole cluster.
+    ///
+    /// # Errors
+    /// The server's.
+    pub async fn each<K, T>(
+        &self,
+        scopes: impl IntoIterator<Item = (Option<&str>, ListParams)>,
+        of: impl Fn(K) -> T,
+    ) -> kube::Result<Vec<T>>
+    where
+        K: Listed + Resource<Scope = NamespaceResourceScope>,
+    {
+        let lists = scopes.into_iter().map(async |(namespace, params)| {
+            let api: Api<Item<K>> = match namespace {
+                Some(namespace) => Api::namespaced(self.client(), namespace),
+                None => Api::all(self.client()),
+            };
+            self.read(&api, params, &of).await
         });
-        Ok(try_join_all(each).await?.into_iter().flatten().collect())
+        Ok(try_join_all(lists).await?.into_iter().flatten().collect())
     }
 
     /// Metadata of all objects of a kind.

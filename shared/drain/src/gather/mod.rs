@@ -1,4 +1,7 @@
-//! Reads the cluster into [`Facts`], all lists at the same time. Decides nothing.
+//! Reads the cluster into [`Facts`]. Decides nothing.
+//!
+//! The cost depends on the nodes to be drained, not on the cluster: [`first`] reads their pods and what belongs to those,
+//! and [`second`] the pods of other nodes that these facts show to be relevant. Independent lists are read together.
 //!
 //! If required objects cannot be read, the run fails here. Optional ones become `Seen::Unknown`, with a warning.
 
@@ -10,174 +13,168 @@ mod lists;
 pub mod locks;
 pub mod obstacles;
 mod owners;
+pub mod pods;
 pub mod sandboxes;
 mod services;
 pub mod surge;
+mod targets;
 pub mod unreachable;
 mod webhooks;
 pub mod workloads;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use futures::{
-    StreamExt as _, TryStreamExt as _,
-    future::{join_all, join3, try_join, try_join3},
-    stream,
-};
+use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _, stream};
 use k8s_openapi::{
     api::{core::v1 as core, policy::v1::PodDisruptionBudget},
     jiff::Timestamp,
 };
-use kube::api::{Api, ListParams};
+use kube::api::ListParams;
 use upkeep::{
     Error, Result,
     client::{Connection, Lost},
     finding::Finding,
-    report::{ObjRef, Seen},
-    ui::{command, plural},
+    report::ObjRef,
+    ui::plural,
 };
 
-use self::locks::{Claims, Locks};
+use self::{
+    details::Details,
+    locks::{Claims, Locks},
+    owners::Owners,
+};
 use crate::{
     facts::{Budget, Facts, Meta, Node, Partial, Pod, Uid},
-    rules::options::{Options, SurgeMode},
+    rules::{
+        options::{Options, SurgeMode},
+        related::PodQueries,
+    },
 };
 
 pub use self::lists::{Lists, Nodes, on_node};
 
-/// How many lists are read at the same time if each node needs one.
+/// How many requests are sent at the same time if each node or workload needs one.
 const AT_ONCE: usize = 16;
 
-/// Reads everything that preflight needs.
+/// Reads the nodes, the pods of those to be drained, and the objects that belong to these pods.
 ///
 /// # Errors
 /// A node does not exist, a selector is invalid, the server does not respond, or the user may not read nodes and pods.
-pub async fn gather(connection: &Connection, options: &Options, locks: &Locks) -> Result<Facts> {
-    let lists = Lists::new(connection, options.chunk);
-    let pods = lists.seen_all::<core::Pod, _>(Pod::from);
-    let budgets = lists.seen_all::<PodDisruptionBudget, _>(|budget| Budget::from(budget).served_by(connection));
-    let needed = try_join3(first_targets(&lists, options), pods, budgets);
-    let useful = join3(
-        lists.seen_all::<core::Node, _>(Node::from),
-        webhooks::webhooks(&lists),
-        services::endpoints(&lists),
-    );
-    let (needed, (nodes, hooks, endpoints), claims) = join3(needed, useful, Claims::read(locks)).await;
-    let ((first, pods, budgets), nodes) = (needed?, nodes?);
-    let targets = targets(&lists, first, &options.names, &nodes).await?;
-    let (pods, elsewhere) = match pods {
-        Seen::Known(pods) => (pods, Seen::Known(())),
-        Seen::Unknown { verb, reason, .. } => {
-            let resource = "pods of other nodes".to_owned();
-            let here = pods_of(&lists, &targets).await?;
-            (here, Seen::Unknown { verb, resource, reason })
-        }
-    };
-    let mut facts = Facts {
-        now: Timestamp::now(),
+pub async fn first(
+    connection: &Connection,
+    lists: &Lists,
+    options: &Options,
+    locks: &Locks,
+) -> Result<(Facts, Claims)> {
+    let selected: Vec<Node> = targets::selected(lists, options).await?.unwrap_or_default();
+    let names = selected.iter().map(|node| &node.name).chain(&options.names);
+    let names: Vec<String> = names.cloned().collect();
+    // An error about the nodes comes first, and ends the other lists.
+    let ((named, nodes), facts, claims) = futures::try_join!(
+        targets::named(lists, &options.names),
+        on_nodes(connection, lists, options, &names).map(Ok),
+        Claims::read(locks).map(Ok),
+    )?;
+    let targets: Vec<Node> = [selected, named].concat();
+    let facts = Facts {
         confirmed_off: options.confirmed_off.clone(),
         nodes,
-        budgets,
-        webhooks: hooks?,
         claimed: claims.held(&targets, locks),
         targets,
-        pods,
-        elsewhere,
-        ..Facts::default()
+        ..facts?
     };
-    facts.selected = selected(&lists, options, &facts.targets).await?;
-    facts.services.endpoints = endpoints?;
-    services::complete(&lists, &mut facts).await?;
-    let wanted = owners::Wanted::of(&facts);
-    let details = details::complete(&lists, &mut facts, options.delete);
-    let ((), owners) = try_join(details, wanted.read(&lists)).await?;
-    (facts.daemon_sets, facts.controllers, facts.templates) =
-        (owners.daemon_sets, owners.controllers, owners.templates);
-    unreachable::complete(&lists, &mut facts).await?;
-    workloads::complete(&lists, &mut facts).await?;
-    if options.delete || facts.silence.is_some() {
-        unreachable::attachments(&lists, &mut facts).await?;
-    }
-    if options.delete {
-        facts.ebpf_nodes = calico::ebpf_nodes(&lists, &facts).await?;
-    }
-    // An earlier run with --surge may have left it unfinished, whatever the options of this run. A run on another node
-    // may have scaled a Deployment that also has pods here.
-    let mut earlier = facts.targets.iter().filter_map(Node::evacuation);
-    if options.surge != SurgeMode::Off
-        || earlier.any(|run| run.surge)
-        || !facts.marked().is_empty()
-        || surge::may_be_advised(&facts)
-    {
-        facts.scaling = Some(surge::scaling(&lists, &facts, &claims, locks).await?);
-    }
-    facts.partial = lists.partial();
+    Ok((facts, claims))
+}
+
+async fn on_nodes(connection: &Connection, lists: &Lists, options: &Options, names: &[String]) -> Result<Facts> {
+    let (facts, hooks) = futures::join!(pods::of_targets(lists, names), webhooks::webhooks(lists));
+    let mut facts: Facts = facts?;
+    facts.webhooks = hooks?;
+    let nodes: BTreeSet<&String> = names.iter().collect();
+    let here: Vec<&Pod> = facts.pods.iter().filter(|pod| nodes.contains(&pod.node)).collect();
+    let namespaces: BTreeSet<&str> = here.iter().map(|pod| pod.namespace.as_str()).collect();
+    let budgets = lists.within::<PodDisruptionBudget, Budget>(&namespaces);
+    let (selected, owners, budgets, endpoints, details) = futures::try_join!(
+        selected(lists, options, names),
+        Owners::read(lists, &here),
+        budgets.map(|found| lists.seen::<PodDisruptionBudget, _>(found)),
+        services::endpoints(lists, &namespaces, facts.webhooks.items()),
+        Details::read(lists, &here, options.delete),
+    )?;
+    facts.selected = selected;
+    facts.budgets = budgets.map(|all| all.into_iter().map(|one| one.served_by(connection)).collect());
+    facts.services.endpoints = endpoints;
+    owners.add_to(&mut facts);
+    details.add_to(&mut facts);
     Ok(facts)
 }
 
-/// The pods of these nodes only. The Node authorizer allows a kubelet to list its own pods, and only with this field
-/// selector.
-async fn pods_of(lists: &Lists, targets: &[Node]) -> Result<Vec<Pod>> {
-    let found = on_each(targets, |here| lists.whole::<core::Pod, Pod>(here)).await;
-    found.map_err(|error| {
-        let hint = format!(
-            "evacuate must list the pods of a node in all namespaces; check with: {}",
-            command("kubectl auth can-i list pods -A", [])
-        );
-        lists.explain(&error).hint(hint)
-    })
+/// Reads the relevant pods of other nodes and all pods of the `sample`, then what only some runs need.
+///
+/// # Errors
+/// All but a missing permission.
+pub async fn second(
+    lists: &Lists,
+    facts: &mut Facts,
+    sample: BTreeSet<String>,
+    options: &Options,
+    (claims, locks): (&Claims, &Locks),
+) -> Result<()> {
+    // An earlier run with --surge may have left it unfinished, whatever the options of this run.
+    let was_surged: bool = facts.targets.iter().filter_map(Node::evacuation).any(|run| run.surge);
+    // The pods of that surge may have left the node already, and no selector finds the members of etcd.
+    if was_surged || (options.delete && facts.targets.iter().any(Node::is_control_plane)) {
+        pods::add_all(lists, facts).await?;
+    }
+    if facts.sample.is_some() {
+        let queries = PodQueries::for_checks(facts).into_lists();
+        pods::add(lists, facts, &queries, sample).await?;
+    }
+    facts.now = Timestamp::now();
+    services::complete(lists, facts).await?;
+    details::complete(lists, facts).await?;
+    unreachable::complete(lists, facts).await?;
+    workloads::complete(lists, facts).await?;
+    if options.delete || facts.silence.is_some() {
+        unreachable::attachments(lists, facts).await?;
+    }
+    if options.delete {
+        facts.ebpf_nodes = calico::ebpf_nodes(lists, facts).await?;
+    }
+    // A run on another node may have scaled a Deployment that also has pods here.
+    if options.surge != SurgeMode::Off || was_surged || !facts.marked().is_empty() || surge::may_be_advised(facts) {
+        facts.scaling = Some(surge::scaling(lists, facts, claims, locks).await?);
+    }
+    facts.partial = lists.partial();
+    Ok(())
+}
+
+/// Adds the pods of these nodes to the sample. Without any, it reads all pods.
+///
+/// # Errors
+/// All but a missing permission.
+pub async fn more(lists: &Lists, facts: &mut Facts, nodes: BTreeSet<String>) -> Result<()> {
+    if nodes.is_empty() {
+        pods::add_all(lists, facts).await?;
+    } else {
+        let queries = PodQueries::for_checks(facts).into_lists();
+        pods::add(lists, facts, &queries, nodes).await?;
+    }
+    details::complete(lists, facts).await?;
+    facts.partial = lists.partial();
+    Ok(())
 }
 
 /// What `list` finds on these nodes. It gets the parameters that limit a list of pods to one node.
-async fn on_each<T, F>(nodes: &[Node], list: impl Fn(ListParams) -> F) -> kube::Result<Vec<T>>
+async fn on_each<'a, T, F>(
+    nodes: impl IntoIterator<Item = &'a String>,
+    list: impl Fn(ListParams) -> F,
+) -> kube::Result<Vec<T>>
 where
     F: Future<Output = kube::Result<Vec<T>>>,
 {
-    let each = nodes.iter().map(|node| list(on_node(&node.name)));
+    let each = nodes.into_iter().map(|node| list(on_node(node)));
     stream::iter(each).buffered(AT_ONCE).try_concat().await
-}
-
-/// The nodes that the selector matches, or the first of the named nodes. Reading that one by name shows whether the
-/// user may do so, which the run needs.
-async fn first_targets(lists: &Lists, options: &Options) -> Result<Vec<kube::Result<Node>>> {
-    if let Some(selector) = &options.selector {
-        let params = ListParams::default().labels(selector);
-        let found = lists.all::<core::Node, Node>(params).await;
-        let found = found.map_err(|e| not_a_selector(lists, &e, "--selector=<selector>"))?;
-        return Ok(found.into_iter().map(Ok).collect());
-    }
-    let api: Nodes = Api::all(lists.client());
-    Ok(match options.names.first() {
-        Some(name) => vec![read_node(&api, name).await],
-        None => Vec::new(),
-    })
-}
-
-async fn read_node(api: &Nodes, name: &str) -> kube::Result<Node> {
-    api.get(name).await.map(|node| Node::from(node.into_inner()))
-}
-
-/// The nodes to be drained: by name in the order of the command line, or by selector. Named nodes that were listed need
-/// no request.
-async fn targets(
-    lists: &Lists,
-    first: Vec<kube::Result<Node>>,
-    names: &[String],
-    listed: &Seen<Vec<Node>>,
-) -> Result<Vec<Node>> {
-    let api: Nodes = Api::all(lists.client());
-    let known = |name: &String| listed.items().iter().find(|node| node.name == *name);
-    let others = names.iter().skip(1).map(async |name| match known(name) {
-        Some(node) => Ok(node.clone()),
-        None => read_node(&api, name).await,
-    });
-    let found = first.into_iter().chain(join_all(others).await);
-    let found: Vec<Result<Node>> = found.map(|node| node.map_err(|e| lists.explain(&e))).collect();
-    let mut missing = found.iter().filter_map(|node| node.as_ref().err());
-    if let Some(first) = missing.next() {
-        return Err(missing.fold(first.clone(), |error, more| error.caused_by(more.headline())));
-    }
-    found.into_iter().collect()
 }
 
 /// The server parses selectors, so its error 400 means an invalid argument.
@@ -191,7 +188,7 @@ pub fn not_a_selector(lists: &Lists, error: &kube::Error, flag: &str) -> Error {
 }
 
 /// The server evaluates `--pod-selector`, so that it means the same as in kubectl.
-async fn selected(lists: &Lists, options: &Options, targets: &[Node]) -> Result<Option<BTreeSet<Uid>>> {
+async fn selected(lists: &Lists, options: &Options, targets: &[String]) -> Result<Option<BTreeSet<Uid>>> {
     let Some(selector) = &options.pod_selector else {
         return Ok(None);
     };
@@ -306,13 +303,13 @@ fn consequence(partial: &Partial) -> &'static str {
 mod tests {
     use std::cell::Cell;
 
-    use futures::{FutureExt as _, future::pending};
+    use futures::future::pending;
 
     use super::*;
 
     #[test]
     fn the_pods_of_several_nodes_are_listed_at_the_same_time() {
-        let nodes = vec![Node::from(core::Node::default()); AT_ONCE + 1];
+        let nodes = vec![String::new(); AT_ONCE + 1];
         let sent = Cell::new(0);
         let never_answers = async |_| {
             sent.set(sent.get() + 1);

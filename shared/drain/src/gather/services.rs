@@ -1,15 +1,15 @@
-//! Reads the Ready endpoints of Services, and the APIs that depend on them: at most three lists.
+//! Reads the Ready endpoints of Services, and the APIs that depend on them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::{api::discovery::v1::EndpointSlice, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::api::GroupVersionKind;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use upkeep::{Result, report::Seen, webhooks::Backend};
+use upkeep::{Result, args::is_subdomain, report::Seen, webhooks::Backend};
 
 use super::{Lists, lists::optional};
-use crate::facts::{Endpoint, Extension, Facts, Pod, Ready, Service};
+use crate::facts::{Endpoint, Extension, Facts, Pod, Ready, Service, Webhook};
 
 /// The Service in a `clientConfig`.
 pub fn service_in(config: &Value) -> Option<Service> {
@@ -19,14 +19,34 @@ pub fn service_in(config: &Value) -> Option<Service> {
     }
 }
 
-pub async fn endpoints(lists: &Lists) -> Result<Seen<BTreeMap<Service, Vec<Endpoint>>>> {
-    Ok(lists.seen_all::<EndpointSlice, _>(Endpoint::of).await?.map(|slices| {
+/// Those in these namespaces, and in the namespaces of webhooks.
+pub async fn endpoints(
+    lists: &Lists,
+    namespaces: &BTreeSet<&str>,
+    hooks: &[Webhook],
+) -> Result<Seen<BTreeMap<Service, Vec<Endpoint>>>> {
+    let of_hooks = hooks.iter().filter_map(|hook| Some(hook.service.as_ref()?.0.as_str()));
+    let namespaces: BTreeSet<&str> = of_hooks
+        .filter(|name| is_subdomain(name))
+        .chain(namespaces.clone())
+        .collect();
+    let slices = lists.within::<EndpointSlice, Slice>(&namespaces).await;
+    Ok(lists.seen::<EndpointSlice, _>(slices)?.map(|slices| {
         let mut all: BTreeMap<Service, Vec<Endpoint>> = BTreeMap::new();
-        for (service, endpoints) in slices.into_iter().flatten() {
+        for (service, endpoints) in slices.into_iter().filter_map(|slice| slice.0) {
             all.entry(service).or_default().extend(endpoints);
         }
         all
     }))
+}
+
+/// `None` if the slice belongs to no Service.
+struct Slice(Option<(Service, Vec<Endpoint>)>);
+
+impl From<EndpointSlice> for Slice {
+    fn from(slice: EndpointSlice) -> Self {
+        Self(Endpoint::of(slice))
+    }
 }
 
 /// Adds the backends of webhooks, and the APIs if one of them may lose its backends.
@@ -69,7 +89,7 @@ fn match_with_pods(facts: &mut Facts) {
     for endpoints in all.values_mut() {
         endpoints.retain_mut(|endpoint| {
             let Some(pod) = pods.get(endpoint.pod.as_str()) else {
-                return true;
+                return !silent.contains(&&endpoint.node);
             };
             endpoint.node.clone_from(&pod.node);
             pod.ready && pod.is_living() && !silent.contains(&&pod.node)

@@ -10,7 +10,7 @@ use k8s_openapi::{
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
-use kube::api::GroupVersionKind;
+use kube::api::{GroupVersionKind, PartialObjectMeta};
 use upkeep::{Result, report::Seen};
 
 use super::{
@@ -40,8 +40,15 @@ pub async fn scaling(lists: &Lists, facts: &Facts, claims: &Claims, locks: &Lock
     let from_set = |pod: &&Pod| pod.owner.as_ref().is_some_and(|o| o.kind == "ReplicaSet");
     let leaving: Vec<&Pod> = facts.on_targets().filter(from_set).collect();
     let told = Told::of(&facts.targets);
-    let sets = lists.seen_metadata::<ReplicaSet, _>(Set::of);
-    let (cut_off, sets) = futures::try_join!(cut_off(lists, &told), sets)?;
+    let (cut_off, sets) = if told.has_any_surge() {
+        futures::try_join!(cut_off(lists, &told), lists.seen_metadata::<ReplicaSet, _>(Set::of))?
+    } else {
+        let namespaces: BTreeSet<&str> = leaving.iter().map(|pod| pod.namespace.as_str()).collect();
+        let sets = lists.within::<PartialObjectMeta<ReplicaSet>, PartialObjectMeta<ReplicaSet>>(&namespaces);
+        let sets = lists.seen::<ReplicaSet, _>(sets.await)?;
+        let sets = sets.map(|all| all.into_iter().map(|set| Set::of(set.metadata)).collect());
+        (BTreeSet::new(), sets)
+    };
     let sets = || sets.items().iter().flatten();
     let copied = || {
         let copies = sets().filter_map(|set| Some((set, set.copy.this()?)));
@@ -103,6 +110,10 @@ impl Told {
     pub fn of<'a>(nodes: impl IntoIterator<Item = &'a Node>) -> Self {
         let told = nodes.into_iter().map(|node| (node.name.clone(), node.evacuation()));
         Self(told.collect())
+    }
+
+    fn has_any_surge(&self) -> bool {
+        self.0.values().flatten().any(|run| run.surge)
     }
 
     /// Whether the record names one of these nodes.

@@ -15,7 +15,6 @@ use upkeep::{
 
 use super::{
     capacity::{Fit, Obstacle},
-    critical::is_dns,
     pinned::pinned,
     preview::Preview,
     replicas::{Cause, Forecast, Replicas},
@@ -231,7 +230,7 @@ pub fn interruptions(
             _ if workload
                 .ready
                 .iter()
-                .any(|pod| is_dns(pod) || explained.contains(&pod.uid)) =>
+                .any(|pod| pod.is_dns() || explained.contains(&pod.uid)) =>
             {
                 continue;
             }

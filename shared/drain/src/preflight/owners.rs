@@ -25,7 +25,7 @@ pub fn built_in(owner: &Owner) -> bool {
     BUILT_IN.contains(&(owner.api_version.as_str(), owner.kind.as_str()))
 }
 
-/// Whether the controller certainly does not exist: its kind was listed, and it was not in the list.
+/// Whether the controller of a pod on the nodes to be drained certainly does not exist.
 pub fn gone(facts: &Facts, owner: &Owner) -> bool {
     let listed = facts.controllers.get(owner.kind.as_str()).and_then(Seen::known);
     built_in(owner) && listed.is_some_and(|uids| !uids.contains(&owner.uid))
@@ -33,7 +33,7 @@ pub fn gone(facts: &Facts, owner: &Owner) -> bool {
 
 /// UIDs of the controllers that certainly do not exist.
 pub fn all_gone(facts: &Facts) -> BTreeSet<Uid> {
-    let owners = facts.pods.iter().filter_map(|pod| pod.owner.as_ref());
+    let owners = facts.on_targets().filter_map(|pod| pod.owner.as_ref());
     let gone = owners.filter(|owner| gone(facts, owner));
     gone.map(|owner| owner.uid.clone()).collect()
 }

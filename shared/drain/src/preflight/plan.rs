@@ -59,7 +59,11 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
             fence: fence.map(|f| f.planned.clone()),
         }
     });
-    let baseline = facts.counted_budgets().into_iter().flatten().map(|budget| {
+    // The pods of other budgets were not read.
+    let budgets = facts.counted_budgets().into_iter().flatten();
+    let on_targets: Vec<&Pod> = facts.on_targets().collect();
+    let relevant = budgets.filter(|budget| on_targets.iter().any(|pod| budget.matches(pod)));
+    let baseline = relevant.map(|budget| {
         let living = facts.pods.iter().filter(|p| p.is_living() && budget.matches(p));
         (budget.uid.clone(), living.count())
     });

@@ -11,7 +11,7 @@ use upkeep::{
 use super::{
     backends,
     budgets::{self, BudgetPlan, When},
-    capacity::{self, Fit},
+    capacity::{self, Fit, unread},
     critical, duration,
     fence::{self, Fence},
     opt_outs, other_managers,
@@ -87,6 +87,8 @@ pub struct Preview {
     pub outages: Outages,
     /// The workloads of the pods that leave.
     pub workloads: BTreeMap<WorkloadName, Guarded>,
+    /// The pods that are [`Fit::Unread`]. The preview is valid only if there are none.
+    pub unplaced: BTreeSet<Uid>,
     /// The most severe first.
     pub findings: Vec<Finding>,
 }
@@ -126,6 +128,8 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
     let needs = backends::needs(facts, &asked_to_go);
     let mut fits = capacity::place(facts, &moved, &BTreeSet::new());
     let workloads: Vec<Replicas<'_>> = replicas::forecast(facts, &moved, &fits);
+    let early = workloads.iter().flat_map(|one| &one.unplaced);
+    let mut unplaced: BTreeSet<Uid> = early.map(|pod| pod.uid.clone()).chain(unread(&fits)).collect();
     let surges = match surge::impossible(facts, options.surge) {
         Some(refusal) => Surges {
             findings: vec![refusal],
@@ -141,11 +145,14 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         }
     };
     findings.extend(surges.findings);
+    unplaced.extend(surges.unplaced);
     let surging: BTreeSet<Uid> = surges.pods.keys().cloned().collect();
     if !surging.is_empty() {
         fits = capacity::place(facts, &moved, &surging);
+        unplaced.extend(unread(&fits));
     }
     let advice = surge::Advice::new(facts, &asked_to_go, settings).without_room(&fits);
+    unplaced.extend(advice.unplaced.iter().cloned());
     let evicted: Vec<&Pod> = asked_to_go.into_iter().filter(|p| !surging.contains(&p.uid)).collect();
     // Without the pods of other nodes, what a budget allows cannot be calculated: only the server's responses tell.
     let mut consent = match facts.counted_budgets() {
@@ -225,6 +232,7 @@ pub fn preview(facts: &Facts, settings: &Settings) -> Preview {
         order: backends.order,
         outages,
         workloads: workloads.iter().map(|one| (one.name.clone(), one.guarded())).collect(),
+        unplaced,
         findings,
     }
 }

@@ -278,7 +278,7 @@ fn check(facts: &Facts, settings: &Settings) {
     let going: BTreeSet<&str> = shown.going().map(|p| p.pod.uid.as_str()).collect();
     for plan in &shown.pods {
         let pod = facts.pods.iter().find(|p| p.uid == plan.pod.uid).unwrap();
-        if let Some(Fit::Fits { nodes }) = plan.fit {
+        if let Some(Fit::Fits { nodes, .. }) = plan.fit {
             let open = facts.nodes.known().unwrap().iter().filter(|n| {
                 !targets.contains(n.name.as_str()) && !n.unschedulable && !n.deleting && has_room(facts, &going, n, pod)
             });

@@ -68,8 +68,10 @@ pub struct Successor {
 /// Pairs pods that left with new pods of the same controller: by name for StatefulSets, in any order for others.
 pub fn moves<'a>(departed: &'a [Departed], before: &BTreeSet<String>, after: Vec<Candidate>) -> Vec<Move<'a>> {
     let mut fresh = BTreeMap::<Uid, Vec<Successor>>::new();
+    let mut seen: BTreeSet<Uid> = BTreeSet::new();
     for pod in after.into_iter().filter(|p| !p.going && !before.contains(&p.uid)) {
-        if let Some(owner) = pod.owner {
+        // Several lists can contain the same pod.
+        if let Some(owner) = pod.owner.filter(|_| seen.insert(pod.uid)) {
             fresh.entry(owner).or_default().push(pod.successor);
         }
     }

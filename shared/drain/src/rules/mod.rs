@@ -8,6 +8,7 @@ mod known;
 pub mod operators;
 pub mod options;
 pub mod pdb;
+pub mod related;
 #[cfg(test)]
 pub mod testkit;
 

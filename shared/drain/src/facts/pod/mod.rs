@@ -21,6 +21,10 @@ use super::{Resources, Uid, finalizers::JOB_TRACKING};
 /// Annotation of a mirror pod: the API object of a static pod, which only the kubelet can stop.
 const MIRROR: &str = "kubernetes.io/config.mirror";
 
+/// Labels of cluster DNS: `k8s-app` of kube-dns and CoreDNS as kubeadm and the clouds install it, and the name that the
+/// Helm chart sets.
+pub const DNS_LABELS: [(&str, &str); 2] = [("k8s-app", "kube-dns"), ("app.kubernetes.io/name", "coredns")];
+
 /// The controller of a pod (the ownerReference with `controller: true`).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Owner {
@@ -221,6 +225,12 @@ impl Pod {
     /// Whether the server evicts it regardless of budgets (`canIgnorePDB` in the eviction registry).
     pub fn ignores_budgets(&self) -> bool {
         self.finished() || self.phase == Phase::Pending || self.deletion.is_some()
+    }
+
+    /// Whether it has a label of cluster DNS.
+    pub fn is_dns(&self) -> bool {
+        let has = |(key, value): &(&str, &str)| self.labels.get(*key).is_some_and(|own| own == value);
+        DNS_LABELS.iter().any(has)
     }
 
     /// Whether the scheduler could place it on a cordoned node.

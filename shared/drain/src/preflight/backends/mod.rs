@@ -14,7 +14,7 @@ use upkeep::{
 };
 
 pub use self::needs::{Need, down, needs};
-use super::{capacity::Fit, critical::is_dns, surge::Advice};
+use super::{capacity::Fit, surge::Advice};
 use crate::{
     engine::backends::{First, Order},
     facts::{Facts, Pod, Review, Uid},
@@ -107,7 +107,7 @@ pub fn backends(
             1 => "the last Ready backend".to_owned(),
             count => format!("all {count} Ready backends"),
         };
-        let id: &str = if is_dns(first) && severity == Severity::Warning {
+        let id: &str = if first.is_dns() && severity == Severity::Warning {
             "dns-down"
         } else {
             "last-backend"

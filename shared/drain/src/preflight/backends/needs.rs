@@ -4,10 +4,7 @@ use std::collections::BTreeMap;
 
 use upkeep::{finding::Finding, webhooks::Match};
 
-use crate::{
-    facts::{Facts, Pod, Review, Service, Uid, Webhook},
-    preflight::critical::is_dns,
-};
+use crate::facts::{Facts, Pod, Review, Service, Uid, Webhook};
 
 /// The pods behind webhooks, APIs or cluster DNS. The same pods can serve several of them.
 #[derive(Default)]
@@ -62,7 +59,7 @@ pub fn needs<'a>(facts: &'a Facts, leaving: &[&'a Pod]) -> Vec<Need<'a>> {
     };
     if facts.elsewhere.known().is_some() {
         // In other namespaces, tenants can set its labels.
-        let is_serving = |pod: &&Pod| pod.namespace == "kube-system" && is_dns(pod) && pod.ready && pod.is_living();
+        let is_serving = |pod: &&Pod| pod.namespace == "kube-system" && pod.is_dns() && pod.ready && pod.is_living();
         add(
             "cluster DNS".into(),
             facts.pods.iter().filter(is_serving).map(|pod| &pod.uid).collect(),

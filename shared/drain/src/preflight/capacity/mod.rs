@@ -13,13 +13,14 @@
 //!
 //! `scene` is the state that the scheduler would find. `kinds` groups identical pods. `affinity`, `volumes`, `spread` and
 //! `neighbours` check a node regardless of the other planned pods, and `fit` checks its free resources. `obstacle`
-//! explains a failure.
+//! explains a failure. `sample` tells which nodes were read well enough; if none of them fits, the caller reads more.
 
 mod affinity;
 mod fit;
 mod kinds;
 mod neighbours;
 mod obstacle;
+mod sample;
 mod scene;
 mod spread;
 #[cfg(test)]
@@ -29,7 +30,7 @@ mod words;
 
 use std::{
     cell::OnceCell,
-    collections::{BTreeMap, BTreeSet, HashMap},
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
 };
 
 use upkeep::report::Seen;
@@ -39,6 +40,7 @@ use self::{
     kinds::Kind,
     neighbours::{ANTI_AFFINITY, AntiAffinities, PodAffinity},
     obstacle::Filters,
+    sample::Unread,
     scene::Scene,
     spread::{SPREAD, Spread},
     volumes::Bound,
@@ -47,7 +49,7 @@ use self::{
 use super::owners;
 use crate::facts::{Facts, Pod, Resources, Uid};
 
-pub use self::{affinity::selects, obstacle::Obstacle, words::Fit};
+pub use self::{affinity::selects, obstacle::Obstacle, sample::candidates, words::Fit};
 
 /// Finds a node for the replacement of each planned pod. Pods in a surge stay until their replacements are Ready.
 pub fn place(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> BTreeMap<Uid, Fit> {
@@ -72,9 +74,10 @@ pub fn place(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> BTreeM
     let anti_affinities = AntiAffinities::new(&scene);
     let rooms = scene.open.iter().map(|node| Room::new(node, &scene));
     let mut rooms: Vec<Room> = rooms.collect();
+    let unread = Unread::new(facts);
     let chances = kinds
         .iter()
-        .map(|kind| Chances::of(kind.pod, &scene, &anti_affinities, &rooms));
+        .map(|kind| Chances::of(kind.pod, &scene, &anti_affinities, &rooms, &unread));
     let mut chances: Vec<Chances> = chances.collect();
     let others: OnceCell<Vec<Room>> = OnceCell::new();
     let rivals = neighbours::rivals(&kinds, &scene);
@@ -95,6 +98,12 @@ pub fn place(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> BTreeM
         fits.insert(pod.uid.clone(), in_doubt(fit, pod, &scene, &mixed));
     }
     fits
+}
+
+/// The pods for which more nodes have to be read.
+pub fn unread(fits: &BTreeMap<Uid, Fit>) -> impl Iterator<Item = Uid> {
+    let unread = fits.iter().filter(|(_, fit)| **fit == Fit::Unread);
+    unread.map(|(uid, _)| uid.clone())
 }
 
 /// Owners whose pods have different resource requests: some were resized in place, or a rollout is running. The requests of
@@ -140,6 +149,9 @@ fn without_looking(facts: &Facts, pod: &Pod) -> Option<Fit> {
 
 /// Turns the answer into "unknown" if it cannot be certain for this pod.
 fn in_doubt(fit: Fit, pod: &Pod, scene: &Scene, mixed: &BTreeSet<&str>) -> Fit {
+    if fit == Fit::Unread {
+        return fit;
+    }
     let fits = matches!(fit, Fit::Fits { .. });
     let impossible = matches!(fit, Fit::Impossible { .. });
     let doubt = if impossible { None } else { doubt(pod, scene, mixed) };
@@ -191,6 +203,8 @@ struct Chances<'a> {
     words: Vec<FilterResult>,
     /// How many nodes would take the pod now if it were the only one.
     alone: usize,
+    /// Whether unread pods can change the answer for some nodes.
+    is_sample: bool,
     /// The reasons, if no node can ever take it.
     proof: Option<String>,
     /// Worked out when the first pod finds no node.
@@ -207,11 +221,21 @@ struct Chances<'a> {
 }
 
 impl<'a> Chances<'a> {
-    fn of(pod: &'a Pod, scene: &Scene<'a>, anti_affinities: &AntiAffinities<'a>, rooms: &[Room]) -> Self {
+    fn of(
+        pod: &'a Pod,
+        scene: &Scene<'a>,
+        anti_affinities: &AntiAffinities<'a>,
+        rooms: &[Room],
+        unread: &Unread<'a>,
+    ) -> Self {
+        let unknown: HashSet<&str> = unread.affects(pod, scene);
         let bound = Bound::of(pod, scene.volumes);
         let spread = Spread::of(pod, scene);
         let affinity = PodAffinity::of(pod, scene, anti_affinities);
         let words = rooms.iter().map(|room| {
+            if unknown.contains(room.node.name.as_str()) {
+                return FilterResult::Unsure("its pods were not read");
+            }
             affinity::taints(pod, room.node)
                 .and(affinity::chosen(pod, room.node))
                 .and(bound.word(room.node, scene))
@@ -222,6 +246,7 @@ impl<'a> Chances<'a> {
         let words: Vec<FilterResult> = words.collect();
         let mut chances = Self {
             pod,
+            is_sample: !unknown.is_empty(),
             proof: proof(pod, scene, rooms, &words),
             obstacle: OnceCell::new(),
             neighbours: affinity,
@@ -255,7 +280,7 @@ impl<'a> Chances<'a> {
 
     /// The answer for the next pod of this kind, and the index of the room that takes it.
     fn next(&mut self, scene: &Scene<'a>, rooms: &[Room], others: &OnceCell<Vec<Room<'a>>>) -> (Fit, Option<usize>) {
-        if let Some(reasons) = self.proof.clone() {
+        if let Some(reasons) = self.proof.clone().filter(|_| !self.is_sample) {
             let obstacle: Obstacle = self.obstacle(scene, others);
             return (Fit::Impossible { reasons, obstacle }, None);
         }
@@ -265,7 +290,11 @@ impl<'a> Chances<'a> {
             self.cursor = index;
             // `alone` can be 0 here: the pods placed since then may have satisfied a spread constraint.
             let nodes = self.alone.max(1);
-            return (Fit::Fits { nodes }, Some(index));
+            let or_more: bool = self.is_sample;
+            return (Fit::Fits { nodes, or_more }, Some(index));
+        }
+        if self.is_sample {
+            return (Fit::Unread, None);
         }
         let doubtful = self.words.iter().enumerate().find_map(|(index, word)| match word {
             FilterResult::Unsure(why) if self.takes(&rooms[index], scene) => Some((index, (*why).to_owned())),

@@ -13,7 +13,11 @@ pub enum Fit {
     Fits {
         /// How many nodes would take it if it were the only one.
         nodes: usize,
+        /// Whether only a sample of the nodes was counted.
+        or_more: bool,
     },
+    /// No node that was read takes it, so more have to be read. A finished plan never has this answer.
+    Unread,
     /// No node takes it together with the others, or only one that has yet to become free. Not proven.
     Tight { reasons: String, obstacle: Obstacle },
     /// No node can take it, regardless of the other planned pods. Without reasons, there is no other node.
@@ -28,7 +32,9 @@ impl Fit {
     /// The value in documents: `fits on 4 nodes`, `proven impossible: 3 insufficient cpu, 1 taint`.
     pub fn text(&self) -> String {
         match self {
-            Self::Fits { nodes } => format!("fits on {}", plural(*nodes, "node")),
+            Self::Fits { nodes, or_more: false } => format!("fits on {}", plural(*nodes, "node")),
+            Self::Fits { nodes, or_more: true } => format!("fits on {} or more", plural(*nodes, "node")),
+            Self::Unread => "unknown: not all nodes were read".into(),
             Self::Tight { reasons, .. } => format!("tight: {reasons}"),
             Self::Impossible { reasons, .. } if reasons.is_empty() => "proven impossible: no other node".into(),
             Self::Impossible { reasons, .. } => format!("proven impossible: {reasons}"),

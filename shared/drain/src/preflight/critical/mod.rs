@@ -20,10 +20,6 @@ use crate::facts::{
 /// So many finalizers are named; the rest is counted.
 const NAMED: usize = 5;
 
-/// Labels of cluster DNS: `k8s-app` of kube-dns and CoreDNS as kubeadm and the clouds install it, and the name that the
-/// Helm chart sets.
-const DNS: [(&str, &str); 2] = [("k8s-app", "kube-dns"), ("app.kubernetes.io/name", "coredns")];
-
 /// The most urgent first. Pods in a surge leave only when their replacements are Ready, so nobody misses them.
 /// `surging` also has the backends that have a finding of their own.
 pub fn critical(facts: &Facts, planned: &[&Pod], surging: &BTreeSet<Uid>) -> Vec<Finding> {
@@ -94,13 +90,8 @@ fn finding(
     })
 }
 
-pub fn is_dns(pod: &Pod) -> bool {
-    DNS.iter()
-        .any(|(key, value)| pod.labels.get(*key).is_some_and(|v| v == value))
-}
-
 fn dns(facts: &Facts, planned: &[&Pod]) -> Option<Finding> {
-    let serving = |pod: &Pod| pod.ready && pod.deletion.is_none() && is_dns(pod);
+    let serving = |pod: &Pod| pod.ready && pod.deletion.is_none() && pod.is_dns();
     let going: Vec<&Pod> = planned.iter().filter(|p| serving(p)).copied().collect();
     if facts.pods.iter().filter(|p| serving(p)).count() > going.len() {
         return None;

@@ -2,7 +2,6 @@
 
 use upkeep::{finding::Finding, hint::run, installer::Bundle, ui::command};
 
-use super::is_control_plane;
 use crate::facts::{Facts, Node, Pod, Ready};
 
 /// k3s, RKE2 and RKE set this label.
@@ -76,7 +75,7 @@ pub fn member(facts: &Facts, node: &Node) -> Option<Finding> {
 /// The API shows no member at all: Kubespray, Talos and k0s run etcd as a service on the control plane nodes.
 pub fn unseen(facts: &Facts) -> Option<Finding> {
     let nodes = facts.nodes.items();
-    let all = nodes.iter().filter(|node| is_control_plane(node));
+    let all = nodes.iter().filter(|node| node.is_control_plane());
     let (deleted, others): (Vec<&Node>, Vec<&Node>) = all.partition(|node| facts.is_target(&node.name));
     if deleted.is_empty() || nodes.iter().any(has_role) || facts.pods.iter().any(is_etcd) {
         return None;

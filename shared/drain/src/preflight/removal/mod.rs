@@ -16,14 +16,6 @@ use upkeep::{
 use super::capacity::selects;
 use crate::facts::{Facts, Node, Pod, Ready, Volume};
 
-/// Labels of control plane nodes: the usual one, and those of kubeadm before 1.20, RKE and MicroK8s.
-const CONTROL_PLANE: [&str; 4] = [
-    "node-role.kubernetes.io/control-plane",
-    "node-role.kubernetes.io/master",
-    "node-role.kubernetes.io/controlplane",
-    "node.kubernetes.io/microk8s-controlplane",
-];
-
 /// What prevents deleting the nodes, and warnings about it. `going` are the planned pods; `off` are the nodes whose
 /// machines are powered off: nothing stays on them.
 pub fn removal(facts: &Facts, going: &[&Pod], off: &BTreeSet<&str>) -> Vec<Finding> {
@@ -80,16 +72,11 @@ fn finalizers(node: &Node) -> Option<Finding> {
     (!node.finalizers.is_empty()).then(|| finding.hint("its deletion cannot be undone"))
 }
 
-/// By its labels.
-pub fn is_control_plane(node: &Node) -> bool {
-    CONTROL_PLANE.iter().any(|label| node.labels.contains_key(*label))
-}
-
 fn last_control_plane(facts: &Facts) -> Option<Finding> {
-    let going = facts.targets.iter().filter(|node| is_control_plane(node));
+    let going = facts.targets.iter().filter(|node| node.is_control_plane());
     let going: Vec<&str> = going.map(|node| node.name.as_str()).collect();
     // A control plane node that is not Ready does not count.
-    let serves = |node: &Node| is_control_plane(node) && node.ready == Ready::True && !node.deleting;
+    let serves = |node: &Node| node.is_control_plane() && node.ready == Ready::True && !node.deleting;
     let stays = |node: &Node| serves(node) && !facts.is_target(&node.name);
     (!going.is_empty() && !facts.nodes.items().iter().any(stays)).then(|| {
         let going = going.join(", ");

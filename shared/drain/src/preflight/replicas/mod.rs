@@ -51,6 +51,8 @@ pub struct Replicas<'a> {
     /// `spec.replicas`, or the number of its pods if that was not read.
     wanted: usize,
     pub forecast: Forecast,
+    /// Its pods that are [`Fit::Unread`] while its last Ready pod still runs.
+    pub unplaced: Vec<&'a Pod>,
 }
 
 /// The workloads of the pods that leave. `fits` has the room for their replacements once all of them have left.
@@ -62,6 +64,10 @@ pub fn forecast<'a>(facts: &'a Facts, leaving: &[&'a Pod], fits: &BTreeMap<Uid, 
     let early_fits: BTreeMap<Uid, Fit> = place_beside_last(facts, leaving, at_risk.collect());
     for one in all.iter_mut().filter(|one| loses_all(one)) {
         one.forecast = one.predict(facts, fits, &early_fits);
+        let pods = one.ready.iter().chain(&one.unready).copied();
+        one.unplaced = pods
+            .filter(|pod| early_fits.get(&pod.uid) == Some(&Fit::Unread))
+            .collect();
     }
     all
 }
@@ -93,6 +99,7 @@ fn group<'a>(facts: &'a Facts, leaving: &[&'a Pod], fits: &BTreeMap<Uid, Fit>) -
             ready,
             unready,
             forecast: Forecast::Unaffected,
+            unplaced: Vec::new(),
         }
     });
     each.collect()
@@ -116,7 +123,7 @@ fn no_room(fit: Option<&Fit>) -> Option<Cause> {
     match fit? {
         Fit::Impossible { obstacle, .. } => Some(Cause::NoRoom(obstacle.clone())),
         Fit::Tight { obstacle, .. } => Some(Cause::TightRoom(obstacle.clone())),
-        Fit::Fits { .. } | Fit::Unknown { .. } | Fit::NotReplaced { .. } => None,
+        Fit::Fits { .. } | Fit::Unread | Fit::Unknown { .. } | Fit::NotReplaced { .. } => None,
     }
 }
 

@@ -16,6 +16,8 @@ pub struct Advice {
     /// As `Surges::single`.
     single: BTreeMap<Uid, String>,
     obstacles: BTreeMap<Uid, Obstacle>,
+    /// As `Surges::unplaced`.
+    pub unplaced: BTreeSet<Uid>,
 }
 
 impl Advice {
@@ -31,6 +33,7 @@ impl Advice {
                     .flags
                     .extend(tried.pods.into_keys().filter(|_| has_flag).map(|uid| (uid, flag)));
                 advice.single = tried.single;
+                advice.unplaced.extend(tried.unplaced);
             }
         }
         advice

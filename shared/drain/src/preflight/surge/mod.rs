@@ -40,6 +40,8 @@ pub struct Surges {
     pub forced: Vec<ObjRef>,
     /// Pods beside which no replica can run on another node, with the reason.
     pub single: BTreeMap<Uid, String>,
+    /// The pods that are [`capacity::Fit::Unread`] while the old ones still run.
+    pub unplaced: BTreeSet<Uid>,
 }
 
 /// Why `--surge` cannot work in this run.
@@ -108,6 +110,7 @@ pub fn surges(
     let cut_off = cut_off(facts, scaling, deployments, &groups);
     let moved = groups.values().flat_map(|(_, group)| group);
     let fits = capacity::place(facts, planned, &moved.map(|c| c.pod.uid.clone()).collect());
+    surges.unplaced.extend(capacity::unread(&fits));
     for (deployment, group) in groups.into_values() {
         let mut known = BTreeSet::new();
         let budgets = group.iter().filter_map(|c| c.budget).filter(|b| known.insert(&b.uid));

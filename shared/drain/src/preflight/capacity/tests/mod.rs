@@ -311,5 +311,9 @@ fn five_thousand_pods_and_a_thousand_nodes() {
     let planned = on_targets(&facts);
     let fits = place(&facts, &planned);
     assert_eq!(fits.len(), 5_000);
-    assert!(fits.values().all(|fit| *fit == Fit::Fits { nodes: 1_000 }));
+    assert!(fits.values().all(|fit| *fit
+        == Fit::Fits {
+            nodes: 1_000,
+            or_more: false
+        }));
 }
