@@ -136,7 +136,7 @@ fn the_whole_help() {
           --chunk-size <N>
               Read large lists in pages of this many objects; 0 reads them at once
               
-              [default: 500]
+              [default: 2000]
 
       -o, --output <json|yaml|wide>
               Output format; "wide" shows every object and step of a diagnosis

@@ -1,5 +1,7 @@
 //! The remedies for a cause, and how much force each needs.
 
+use std::collections::BTreeSet;
+
 use clap::ValueEnum;
 use k8s_openapi::jiff::Timestamp;
 use serde::{Deserialize, Serialize, Serializer};
@@ -243,17 +245,17 @@ impl Fix {
         }
     }
 
-    /// Whether this step of a plan allows `offered`. Plans of format 1 have no UID of a node, and bypass a webhook for all
+    /// Whether one of these steps of a plan allows it. Plans of format 1 have no UID of a node, and bypass a webhook for all
     /// users, which includes a bypass for some. They do not name the subresource through which a finalizer is removed.
-    pub fn covers(&self, offered: &Self) -> bool {
-        let mut wider = offered.clone();
+    pub fn is_among(&self, planned: &BTreeSet<Self>) -> bool {
+        let mut wider = self.clone();
         match &mut wider {
             Self::TaintOutOfService { uid, renewed, .. } => (*uid, *renewed) = (String::new(), None),
             Self::BypassWebhook { object, users, .. } => (*object, *users) = (None, None),
             Self::RemoveFinalizer { via_status, .. } => *via_status = false,
             _ => {}
         }
-        self == offered || *self == wider
+        planned.contains(self) || planned.contains(&wider)
     }
 
     /// Whether it is undone at the end of the run.

@@ -5,13 +5,14 @@ mod delete;
 mod fence;
 mod finalizer;
 mod namespace;
+mod original;
 mod repair;
 mod schema;
 mod undo;
 
-pub use self::fence::Fences;
 #[cfg(test)]
 pub use self::finalizer::{Fallback, fallback};
+pub use self::{fence::Fences, original::Original};
 
 use std::sync::OnceLock;
 
@@ -96,14 +97,6 @@ impl From<Error> for ActionError {
     }
 }
 
-/// An object before a change.
-pub struct Original {
-    /// Without what nests too deep.
-    pub object: Value,
-    /// The whole text, if something is left out.
-    text: Option<String>,
-}
-
 /// A line of the journal.
 #[derive(Serialize)]
 struct Note<'a> {
@@ -121,23 +114,26 @@ impl Actions<'_> {
     pub async fn dry_run(&self, fix: &Fix) -> std::result::Result<Original, ActionError> {
         let key = fix.key();
         let original = self.original(&key).await?;
-        let object = &original.object;
+        let parsed = original.parse().await?;
+        let object = &parsed.object;
         let uid = object["metadata"]["uid"].as_str().unwrap_or_default();
         if let Some(wanted) = fix.uid().filter(|wanted| !wanted.is_empty() && *wanted != uid) {
             let text = format!("{} was re-created: its UID is no longer {wanted}", key.name);
             return Err(Error::failed(text).into());
         }
         self.change(fix, object, true).await?;
+        drop(parsed);
         Ok(original)
     }
 
     /// Makes a change that the API server has tried on this object; `why` is for the journal.
     pub async fn apply(&self, fix: &Fix, original: &Original, why: &str) -> Made {
         let key = fix.key();
-        let object = &original.object;
+        let parsed = original.parse().await?;
+        let object = &parsed.object;
         let text = |field: &str| object["metadata"][field].as_str().unwrap_or_default();
         // Without a backup nothing is changed.
-        self.save(original).map_err(ActionError::unsaved)?;
+        parsed.save(&self.backup).map_err(ActionError::unsaved)?;
         let note = |result: &str| {
             self.backup.note(&Note {
                 time: Timestamp::now().to_string(),
@@ -193,20 +189,13 @@ impl Actions<'_> {
         }
     }
 
-    fn save(&self, original: &Original) -> Result<()> {
-        let Original { object, text } = original;
-        match text {
-            Some(text) => self.backup.save_text(object, text).map(drop),
-            None => self.backup.save(object).map(drop),
-        }
-    }
-
     fn reader(&self) -> ApiReader<'_> {
         ApiReader::new(self.connection, self.discovery, CHUNK)
     }
 
     async fn read(&self, key: &Key) -> Result<Value> {
-        Ok(self.original(key).await?.object)
+        let Original(text) = self.original(key).await?;
+        parse(&text).map_err(|error| self.connection.explain(&error))
     }
 
     /// In the first version that can be read: the preferred one may need a conversion that does not work.
@@ -214,8 +203,8 @@ impl Actions<'_> {
         let mut refused = None;
         for kind in self.discovery.versions(&key.group, &key.plural) {
             let request = Request::get(of_object(kind, key)).body(Vec::new());
-            match self.answered(request.map_err(kube::Error::HttpError)).await {
-                Ok(original) => return Ok(original),
+            match self.text(request.map_err(kube::Error::HttpError)).await {
+                Ok(text) => return Ok(Original(text)),
                 Err(error) => drop(refused.get_or_insert(error)),
             }
         }
@@ -288,17 +277,17 @@ impl Actions<'_> {
     }
 
     async fn send(&self, request: kube::Result<Request<Vec<u8>>>) -> kube::Result<Value> {
-        Ok(self.answered(request).await?.object)
+        parse(&self.text(request).await?)
     }
 
-    async fn answered(&self, request: kube::Result<Request<Vec<u8>>>) -> kube::Result<Original> {
-        let text = self.connection.client.request_text(request?).await?;
-        let Shallow { object, left_out } = Shallow::read(&text).map_err(kube::Error::SerdeError)?;
-        Ok(Original {
-            object,
-            text: (!left_out.is_empty()).then_some(text),
-        })
+    async fn text(&self, request: kube::Result<Request<Vec<u8>>>) -> kube::Result<String> {
+        self.connection.client.request_text(request?).await
     }
+}
+
+/// Without what nests too deep.
+fn parse(text: &str) -> kube::Result<Value> {
+    Ok(Shallow::read(text).map_err(kube::Error::SerdeError)?.object)
 }
 
 fn unserved(key: &Key) -> Error {

@@ -6,7 +6,7 @@ use k8s_openapi::jiff::Timestamp;
 use serde_json::{Value, json};
 use upkeep::{Error, Exit, Result};
 
-use super::{ActionError, Actions, Made, with_body};
+use super::{ActionError, Actions, Made, Original, with_body};
 use crate::{
     facts::{
         Key,
@@ -95,8 +95,8 @@ impl Actions<'_> {
     /// Saves an object before it is deleted with its namespace. One that is gone needs no backup.
     pub async fn back_up(&self, key: &Key) -> Result<()> {
         let request = Request::get(of_object(&self.kind(key)?, key)).body(Vec::new());
-        match self.answered(request.map_err(kube::Error::HttpError)).await {
-            Ok(original) => self.save(&original),
+        match self.text(request.map_err(kube::Error::HttpError)).await {
+            Ok(text) => Original(text).parse().await?.save(&self.backup),
             Err(kube::Error::Api(status)) if status.code == 404 => Ok(()),
             Err(error) => Err(self.connection.explain(&error)),
         }

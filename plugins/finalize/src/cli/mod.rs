@@ -158,7 +158,7 @@ pub struct Cli {
     pub risk: Vec<Risk>,
 
     /// Read large lists in pages of this many objects; 0 reads them at once
-    #[arg(long, value_name = "N", default_value_t = 500)]
+    #[arg(long, value_name = "N", default_value_t = 2_000)]
     pub chunk_size: u32,
 
     /// Output format; "wide" shows every object and step of a diagnosis

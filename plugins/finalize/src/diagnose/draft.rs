@@ -19,7 +19,9 @@ const FORBIDDEN: usize = 5;
 #[derive(Debug, Default)]
 pub struct Draft {
     pub causes: BTreeMap<CauseKey, Cause>,
-    pub progressing: Vec<(ObjRef, String)>,
+    progressing: Vec<(ObjRef, String)>,
+    /// The objects in `progressing`.
+    in_progress: BTreeSet<ObjRef>,
     pub not_started: NotStarted,
     pub notes: Vec<Finding>,
     /// Resources that may have more objects than could be listed.
@@ -73,6 +75,13 @@ impl Draft {
             None => drop(self.causes.insert(key.clone(), cause)),
         }
         key
+    }
+
+    /// Notes an object that needs nothing but time. The first reason counts.
+    pub fn add_progressing(&mut self, object: ObjRef, why: &str) {
+        if self.in_progress.insert(object.clone()) {
+            self.progressing.push((object, why.to_owned()));
+        }
     }
 
     /// Adds a note, unless there is one with the same id.

@@ -1,5 +1,6 @@
 //! Answers the queries of the rules, many at the same time.
 
+mod bulk;
 mod paths;
 mod requests;
 mod watch;

@@ -12,7 +12,7 @@ use upkeep::{
     error::is_transient,
 };
 
-use super::{ApiReader, of_kind, of_object, segment};
+use super::{ApiReader, bulk::drop_bulk, of_kind, of_object, segment};
 use crate::facts::{
     Answer, ApiFailure, Key, Reply,
     answer::{NO_ANSWER, UNREADABLE},
@@ -25,7 +25,12 @@ impl ApiReader<'_> {
     pub(super) async fn get(&self, key: &Key) -> Answer {
         let path = of_object(&self.kind_of(key)?, key);
         let request = Request::get(path).body(Vec::new()).map_err(kube::Error::HttpError);
-        let Shallow { object, left_out } = self.sent(request).await?;
+        let Shallow { mut object, left_out } = self.sent(request).await?;
+        // Only administrators write the schemas of definitions, and the rules need them whole.
+        if key.plural != "customresourcedefinitions" && drop_bulk(&mut object) {
+            self.connection
+                .warn_once(&format!("cannot read all of {key}: it has too many fields"));
+        }
         if !left_out.is_empty() {
             let left_out = left_out.join(", ");
             self.connection

@@ -40,6 +40,39 @@ impl Attempt {
     }
 }
 
+/// The attempts of a run by their change, because there can be thousands.
+pub(super) struct Tried<'a> {
+    by_fix: BTreeMap<&'a Fix, Vec<&'a Attempt>>,
+    /// The attempts to scale up each workload.
+    scaled: BTreeMap<&'a Key, Vec<&'a Attempt>>,
+    pub has_changed: bool,
+}
+
+impl<'a> Tried<'a> {
+    pub fn new(attempts: &'a [Attempt]) -> Self {
+        let mut tried = Self {
+            by_fix: BTreeMap::new(),
+            scaled: BTreeMap::new(),
+            has_changed: attempts.iter().any(Attempt::is_done),
+        };
+        for attempt in attempts {
+            tried.by_fix.entry(&attempt.step.fix).or_default().push(attempt);
+            if let Fix::ScaleUp { key, .. } = &attempt.step.fix {
+                tried.scaled.entry(key).or_default().push(attempt);
+            }
+        }
+        tried
+    }
+
+    pub fn of(&self, fix: &Fix) -> &[&'a Attempt] {
+        self.by_fix.get(fix).map_or(&[], Vec::as_slice)
+    }
+
+    pub fn to_scale_up(&self, workload: &Key) -> &[&'a Attempt] {
+        self.scaled.get(workload).map_or(&[], Vec::as_slice)
+    }
+}
+
 #[derive(Debug, Clone, Default)]
 pub struct History {
     attempts: Vec<Attempt>,

@@ -1,5 +1,7 @@
 //! How far a run may go.
 
+use std::collections::BTreeSet;
+
 use super::Attempt;
 use crate::{
     diagnose::Cause,
@@ -19,7 +21,7 @@ pub struct Limits {
     /// Flags that allow one named step.
     pub consents: Vec<String>,
     /// Only these, if there is a plan.
-    pub planned: Option<Vec<Fix>>,
+    pub planned: Option<BTreeSet<Fix>>,
 }
 
 impl Limits {
@@ -38,10 +40,7 @@ impl Limits {
         };
         remedy.force <= self.force
             && is_confirmed
-            && self
-                .planned
-                .as_ref()
-                .is_none_or(|planned| planned.iter().any(|step| step.covers(fix)))
+            && self.planned.as_ref().is_none_or(|planned| fix.is_among(planned))
             && remedy.consent.as_ref().is_none_or(|flag| self.consents.contains(flag))
             && (!cause.may_be_alive() || is_gentle || self.even_if_alive)
     }

@@ -1,17 +1,18 @@
 //! Chooses the next step from what is seen now.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::jiff::Timestamp;
 use upkeep::report::ObjRef;
 
 use super::{
     Attempt, Limits, Outcome, Step,
+    history::Tried,
     settling::{AWAITED, is_settling, may_still_help, splits_batch, too_early, treated_with},
 };
 use crate::{
-    diagnose::{Cause, DENIED, Diagnosis, State, WRITTEN_BACK},
-    remedy::{Fix, Remedy},
+    diagnose::{Cause, CauseKey, DENIED, Diagnosis, State, WRITTEN_BACK},
+    remedy::{Fix, Force, Remedy},
 };
 
 /// How often one change is tried.
@@ -46,7 +47,11 @@ pub fn next(diagnosis: &Diagnosis, attempts: &[Attempt], limits: &Limits, now: T
         return if waits { Next::Wait } else { Next::Stuck };
     }
     let mut offers = offers(diagnosis, attempts, limits, now);
-    offers.retain(|(cause, remedy)| treated_with(cause, attempts, now).is_none_or(|force| remedy.force <= force));
+    let tried = Tried::new(attempts);
+    let treated = diagnosis.roots();
+    let treated = treated.filter_map(|cause| Some((&cause.key, treated_with(cause, &tried, now)?)));
+    let treated: BTreeMap<&CauseKey, Force> = treated.collect();
+    offers.retain(|(cause, remedy)| treated.get(&cause.key).is_none_or(|force| remedy.force <= *force));
     if let Some(force) = offers.iter().map(|(_, remedy)| remedy.force).min() {
         offers.retain(|(_, remedy)| remedy.force == force);
         let remedies: Vec<&Remedy> = offers.iter().map(|(_, remedy)| *remedy).collect();
@@ -58,10 +63,7 @@ pub fn next(diagnosis: &Diagnosis, attempts: &[Attempt], limits: &Limits, now: T
     }
     // What was written back does not get better by waiting.
     let written_back = diagnosis.roots().any(|cause| cause.key.id == WRITTEN_BACK);
-    let waits = diagnosis
-        .roots()
-        .any(|cause| treated_with(cause, attempts, now).is_some())
-        || (!written_back && is_settling(diagnosis, attempts, now));
+    let waits = !treated.is_empty() || (!written_back && is_settling(diagnosis, attempts, now));
     if !waits && diagnosis.roots().any(|cause| !cause.takes_time()) {
         Next::Stuck
     } else {
@@ -99,11 +101,11 @@ fn offers<'a>(diagnosis: &'a Diagnosis, attempts: &[Attempt], limits: &Limits, n
     if denied(diagnosis, limits).is_some() {
         return Vec::new();
     }
-    let roots = diagnosis.roots();
+    let (roots, tried) = (diagnosis.roots(), Tried::new(attempts));
     let all = roots.flat_map(|cause| cause.remedies.iter().map(move |remedy| (cause, remedy)));
     let possible = all.filter(|(cause, remedy)| match &remedy.fix {
         Some(fix) if remedy.missing.is_none() => {
-            limits.allow(cause, remedy, fix, attempts) && !is_tried(attempts, fix, now)
+            limits.allow(cause, remedy, fix, attempts) && !is_tried(&tried, fix, now)
         }
         _ => false,
     });
@@ -137,8 +139,8 @@ fn together(offers: Vec<Offer<'_>>) -> Vec<Step> {
 }
 
 /// Whether a change was made, declined, or failed too often.
-fn is_tried(attempts: &[Attempt], fix: &Fix, now: Timestamp) -> bool {
-    let same = || attempts.iter().filter(|attempt| attempt.step.fix == *fix);
+fn is_tried(tried: &Tried<'_>, fix: &Fix, now: Timestamp) -> bool {
+    let same = || tried.of(fix).iter();
     let done = same().filter(|attempt| attempt.is_done()).count();
     // Another run may have undone a temporary change.
     let is_in_force = match done {
@@ -147,6 +149,6 @@ fn is_tried(attempts: &[Attempt], fix: &Fix, now: Timestamp) -> bool {
     };
     let failed = same().filter(|attempt| !attempt.is_done()).count();
     // What has failed may work after another change.
-    let may_work = failed < TRIES && attempts.iter().any(Attempt::is_done);
+    let may_work = failed < TRIES && tried.has_changed;
     is_in_force || same().any(|attempt| attempt.outcome == Outcome::Declined) || (failed > 0 && !may_work)
 }

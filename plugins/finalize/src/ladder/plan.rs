@@ -4,6 +4,8 @@
 //! Any user may have written the file, so it only narrows what a run may do. A change is made if the run's own
 //! diagnosis offers it, the run's own flags allow it, and the file names it.
 
+use std::collections::BTreeSet;
+
 use k8s_openapi::jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -38,22 +40,20 @@ pub struct PlannedStep {
 
 /// Every step that may be made. `now` is the time of the API server.
 pub fn plan(diagnosis: &Diagnosis, target: &Key, uid: &str, limits: &Limits, now: Timestamp) -> Plan {
-    let mut steps = Vec::<PlannedStep>::new();
-    for step in open(diagnosis, &[], limits, now) {
-        // One change may help against several causes.
-        if steps.iter().all(|known| known.fix != step.fix) {
-            steps.push(PlannedStep {
-                cause: step.cause,
-                text: step.text,
-                fix: step.fix,
-            });
-        }
-    }
+    // One change may help against several causes.
+    let mut known: BTreeSet<Fix> = BTreeSet::new();
+    let steps = open(diagnosis, &[], limits, now).into_iter();
+    let steps = steps.filter(|step| known.insert(step.fix.clone()));
+    let steps = steps.map(|step| PlannedStep {
+        cause: step.cause,
+        text: step.text,
+        fix: step.fix,
+    });
     Plan {
         kind: KIND.into(),
         version: 1,
         target: target.clone(),
         uid: uid.to_owned(),
-        steps,
+        steps: steps.collect(),
     }
 }

@@ -3,7 +3,7 @@
 
 use k8s_openapi::jiff::Timestamp;
 
-use super::{Attempt, Limits};
+use super::{Attempt, Limits, history::Tried};
 use crate::{
     diagnose::{Cause, Diagnosis, State},
     remedy::{Fix, Force, Remedy},
@@ -18,21 +18,17 @@ const SETTLES: i64 = 15;
 const TOGETHER: i64 = 10;
 
 /// With how much force this cause was treated a moment ago. No more is used before that had the time to help.
-pub fn treated_with(cause: &Cause, attempts: &[Attempt], now: Timestamp) -> Option<Force> {
+pub(super) fn treated_with(cause: &Cause, tried: &Tried<'_>, now: Timestamp) -> Option<Force> {
+    // A workload that was scaled up is not offered to be scaled up again.
     let workload = cause.actor.as_ref().and_then(|actor| actor.workload.as_ref());
-    let forces = attempts.iter().filter_map(|attempt| {
-        let fix = &attempt.step.fix;
-        // A workload that was scaled up is not offered to be scaled up again.
-        let was_started = matches!(fix, Fix::ScaleUp { key, .. } if Some(key) == workload);
-        let offered = cause.remedies.iter().find(|r| r.fix.as_ref() == Some(fix));
-        let force = match was_started {
-            true => Force::Repair,
-            false => offered?.force,
-        };
-        let seconds = if force == Force::Repair { AWAITED } else { SETTLES };
-        attempt.is_recent(now, seconds).then_some(force)
+    let started = workload.map(|workload| (Force::Repair, tried.to_scale_up(workload)));
+    let remedies = cause.remedies.iter();
+    let offered = remedies.filter_map(|remedy| Some((remedy.force, tried.of(remedy.fix.as_ref()?))));
+    let recent = offered.chain(started).filter(|(force, attempts)| {
+        let seconds: i64 = if *force == Force::Repair { AWAITED } else { SETTLES };
+        attempts.iter().any(|attempt| attempt.is_recent(now, seconds))
     });
-    forces.max()
+    recent.map(|(force, _)| force).max()
 }
 
 fn is_young(diagnosis: &Diagnosis) -> bool {

@@ -182,7 +182,7 @@ fn no_finalizer_is_removed_right_after_a_deletion() {
     assert_eq!(choice(&held(60, 3), &none, &limits(Force::Finalize)), "wait");
     assert_eq!(choice(&held(60, 15), &none, &limits(Force::Finalize)), "a");
     let planned = Limits {
-        planned: remove("a", "x").fix.map(|fix| vec![fix]),
+        planned: remove("a", "x").fix.map(|fix| [fix].into()),
         ..limits(Force::Finalize)
     };
     assert_eq!(choice(&held(3, 3), &none, &planned), "a");
@@ -201,7 +201,7 @@ fn no_webhook_is_bypassed_for_system_namespaces() {
 #[test]
 fn a_plan_allows_nothing_by_itself() {
     let planned = |remedy: &Remedy| Limits {
-        planned: Some(vec![remedy.fix.clone().unwrap()]),
+        planned: Some([remedy.fix.clone().unwrap()].into()),
         ..limits(Force::Finalize)
     };
     let (system, stripped) = (bypass("kube-system"), remove("a", "x"));
@@ -248,7 +248,7 @@ fn a_plan_confirms_nothing_and_brings_no_force() {
     for remedy in [fence, abandon, remove("a", "x")] {
         let held = diagnosis(60, vec![cause("a", Liveness::Dead, vec![remedy.clone()])]);
         let planned = |force| Limits {
-            planned: Some(vec![remedy.fix.clone().unwrap()]),
+            planned: Some([remedy.fix.clone().unwrap()].into()),
             ..limits(force)
         };
         assert_eq!(choice(&held, &none, &planned(Force::Wait)), "stuck");

@@ -76,6 +76,8 @@ pub struct Lookup<'a> {
     dependents: RefCell<BTreeMap<Option<String>, Answered<Rc<Dependents<'a>>>>>,
     rbac: RefCell<BTreeMap<Option<String>, Rc<Rbac>>>,
     candidates: RefCell<BTreeMap<CandidatesKey, Candidates<'a>>>,
+    /// By namespace, and then by the UID of a pod.
+    nodes_of_pods: RefCell<BTreeMap<String, BTreeMap<&'a str, &'a str>>>,
     /// By finalizer, group and plural.
     entries: RefCell<BTreeMap<[String; 3], Option<&'a Entry>>>,
 }
@@ -102,6 +104,7 @@ impl<'a> Lookup<'a> {
             dependents: RefCell::default(),
             rbac: RefCell::default(),
             candidates: RefCell::default(),
+            nodes_of_pods: RefCell::default(),
             entries: RefCell::default(),
         }
     }
@@ -197,6 +200,20 @@ impl<'a> Lookup<'a> {
 
     pub fn pods(&self, namespace: &str) -> Fetched<'a, &'a [Pod]> {
         self.pods_of(&Query::Pods(namespace.to_owned()))
+    }
+
+    /// The node of a pod, which is empty if it was not scheduled. `None`: the pod cannot be found.
+    pub fn node_of(&self, pod: &Object) -> Answered<Option<&'a str>> {
+        let namespace: &str = pod.namespace.as_deref().unwrap_or_default();
+        let pods: &[Pod] = self.pods(namespace)?.unwrap_or_default();
+        let index = || {
+            pods.iter()
+                .map(|pod| (pod.object.uid.as_str(), pod.node.as_str()))
+                .collect()
+        };
+        let mut known = self.nodes_of_pods.borrow_mut();
+        let nodes = known.entry(namespace.to_owned()).or_insert_with(index);
+        Ok(nodes.get(pod.uid.as_str()).copied())
     }
 
     /// Pods of all namespaces.

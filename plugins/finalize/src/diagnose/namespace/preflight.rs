@@ -27,6 +27,8 @@ pub fn judge(lookup: &Lookup<'_>, draft: &mut Draft) {
     rules::unavailable(lookup, draft);
     served_from_inside(lookup, draft);
     let Ok(content) = content else { return };
+    let pods = content.items.iter().copied().filter(|item| item.kind.is("", "Pod"));
+    rules::silent_kubelets(lookup, draft, pods).ok();
     let mut tried = BTreeMap::new();
     for item in content.items {
         draft.skip_rest(item);
@@ -34,9 +36,6 @@ pub fn judge(lookup: &Lookup<'_>, draft: &mut Draft) {
             if !TEMPORARY.contains(&finalizer) {
                 rules::judge_finalizer(lookup, draft, item, finalizer);
             }
-        }
-        if item.kind.is("", "Pod") {
-            rules::silent_kubelet(lookup, draft, item).ok();
         }
         if is_among(&mut tried, item, TRIED) {
             try_deletion(lookup, draft, item);

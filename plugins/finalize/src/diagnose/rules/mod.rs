@@ -17,7 +17,7 @@ pub use self::{
         namespace_controller, unavailable, unlisted, unreadable, version_gone, version_gone_elsewhere,
     },
     limit::first_finalizers,
-    nodes::{powered_off, silent_kubelet},
+    nodes::{powered_off, silent_kubelets},
     references::owner_cycles,
 };
 use super::{Cause, CauseKey, Draft, Lookup};

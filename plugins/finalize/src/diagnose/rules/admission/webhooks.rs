@@ -55,7 +55,7 @@ pub fn failed_webhook(
 ) -> Answered<Option<FailedWebhook>> {
     let Some((configuration, entry)) = find(lookup, request, webhook, why)? else {
         let text = format!("webhook {webhook} has changed, but the API server has not noticed yet");
-        draft.progressing.push((request.item.reference(), text));
+        draft.add_progressing(request.item.reference(), &text);
         return Ok(None);
     };
     let Some(backend) = Backend::of(&entry["clientConfig"]) else {

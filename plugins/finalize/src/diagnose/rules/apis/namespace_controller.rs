@@ -30,7 +30,7 @@ pub fn namespace_controller(
         if election::is_renewal_unblocked(lookup)? {
             let subject = ObjRef::cluster("namespace", &lookup.target().name, "");
             let why = "kube-controller-manager can renew its Lease again; its restart can take 5 minutes";
-            draft.progressing.push((subject, why.to_owned()));
+            draft.add_progressing(subject, why);
         } else {
             down(lookup, draft, evidence);
         }

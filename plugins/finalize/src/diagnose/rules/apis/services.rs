@@ -28,8 +28,8 @@ fn judge(lookup: &Lookup<'_>, draft: &mut Draft, api: &Unavailable) -> Answered<
     let service = match lookup.raw(&key)? {
         Ok(service) => service,
         Err(failure) if failure.is_not_found() => {
-            let text = "it was deleted, but the API server has not noticed yet".to_owned();
-            draft.progressing.push((reference(""), text));
+            let text = "it was deleted, but the API server has not noticed yet";
+            draft.add_progressing(reference(""), text);
             return Ok(());
         }
         // The API is a cause even if this user may not read it.
@@ -39,8 +39,8 @@ fn judge(lookup: &Lookup<'_>, draft: &mut Draft, api: &Unavailable) -> Answered<
     let mut conditions = service["status"]["conditions"].as_array().into_iter().flatten();
     let available = conditions.find(|c| c["type"] == "Available");
     if available.is_some_and(|c| c["status"] == "True") {
-        let text = "it is available again, but not every API server has noticed yet".to_owned();
-        draft.progressing.push((subject, text));
+        let text = "it is available again, but not every API server has noticed yet";
+        draft.add_progressing(subject, text);
         return Ok(());
     }
     let backend = Backend::of(&service["spec"]);

@@ -7,5 +7,5 @@ mod pods;
 pub use self::{
     attachments::attachments,
     kubelets::powered_off,
-    pods::{has_time, holders, silent_kubelet, stopping},
+    pods::{has_time, holders, silent_kubelets, stopping},
 };

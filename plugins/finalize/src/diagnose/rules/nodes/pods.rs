@@ -1,5 +1,7 @@
 //! A pod that is being deleted: its grace period, and the kubelet that has to confirm that it has stopped.
 
+use std::collections::BTreeMap;
+
 use upkeep::{report::ObjRef, sandbox, ui::human_duration};
 
 use super::kubelets::{self, Kubelet};
@@ -8,7 +10,7 @@ use crate::{
         Actor, Answered, Cause, CauseKey, Draft, Liveness, Lookup,
         rules::{cause_of, controller::by_lease, first_finalizers},
     },
-    facts::{Item, Object, Query},
+    facts::{Item, Object, Query, answer::silent},
     remedy::{Force, Remedy},
 };
 
@@ -17,6 +19,8 @@ use crate::{
 const COLLECTED: i64 = 90;
 /// How long a kubelet may take to confirm that a pod has stopped, in seconds, if this user may not read its node.
 const REPORTED: i64 = 30;
+/// For more nodes than this, one list is cheaper than a request for each.
+const ONE_BY_ONE: usize = 16;
 
 pub enum Stopping {
     /// It needs nothing but time, and why.
@@ -28,10 +32,7 @@ pub enum Stopping {
 pub fn stopping(lookup: &Lookup<'_>, draft: &mut Draft, item: Item<'_>) -> Option<Stopping> {
     let stopping = judge(lookup, draft, item).ok().flatten();
     if let Some(Stopping::Progressing(why)) = &stopping {
-        let subject = item.reference();
-        if !draft.progressing.iter().any(|(known, _)| *known == subject) {
-            draft.progressing.push((subject, why.clone()));
-        }
+        draft.add_progressing(item.reference(), why);
     }
     stopping
 }
@@ -43,13 +44,16 @@ fn judge(lookup: &Lookup<'_>, draft: &mut Draft, item: Item<'_>) -> Answered<Opt
     let Some(deadline) = deadline else { return Ok(None) };
     let over = lookup.seconds_since(deadline);
     // A machine that is powered off does not need the grace period.
-    let is_off =
-        || node_of(lookup, item.object).is_ok_and(|node| node.is_some_and(|node| is_powered_off(lookup, node)));
+    let is_off = || {
+        lookup
+            .node_of(item.object)
+            .is_ok_and(|node| node.is_some_and(|node| is_powered_off(lookup, node)))
+    };
     if over < 0 && !is_off() {
         let left = human_duration(std::time::Duration::from_secs(over.unsigned_abs()));
         return progressing(&format!("its grace period ends in {left}"));
     }
-    let node = match node_of(lookup, item.object)? {
+    let node = match lookup.node_of(item.object)? {
         None => return Ok(None),
         Some("") => return progressing("it has no node, so the pod garbage collector deletes it"),
         Some(node) => node,
@@ -70,23 +74,33 @@ fn is_powered_off(lookup: &Lookup<'_>, node: &str) -> bool {
     lookup.facts.powered_off.iter().any(|off| off == node)
 }
 
-/// A pod that is not being deleted yet: whether its kubelet could confirm that it has stopped.
-pub fn silent_kubelet(lookup: &Lookup<'_>, draft: &mut Draft, item: Item<'_>) -> Answered<()> {
-    if let Some(node) = node_of(lookup, item.object)?.filter(|node| !node.is_empty())
-        && let kubelet @ Kubelet::Stopped { .. } = kubelets::kubelet(lookup, node)?
+/// Pods that are not being deleted yet: whether their kubelets could confirm that they have stopped.
+pub fn silent_kubelets<'a>(
+    lookup: &Lookup<'_>,
+    draft: &mut Draft,
+    pods: impl Iterator<Item = Item<'a>>,
+) -> Answered<()> {
+    let mut by_node: BTreeMap<&str, Vec<Item<'_>>> = BTreeMap::new();
+    for pod in pods {
+        if let Some(node) = lookup.node_of(pod.object)?.filter(|node| !node.is_empty()) {
+            by_node.entry(node).or_default().push(pod);
+        }
+    }
+    if by_node.len() > ONE_BY_ONE
+        && let Ok(all) = lookup.ready()?
     {
-        unconfirmed(lookup, draft, item, node, &kubelet)?;
+        let silent: Vec<&str> = silent(all);
+        by_node.retain(|node, _| silent.contains(node));
+    }
+    // A missing answer must not keep the other nodes from noting their queries.
+    for (node, pods) in by_node {
+        if let Ok(kubelet @ Kubelet::Stopped { .. }) = kubelets::kubelet(lookup, node) {
+            for pod in pods {
+                unconfirmed(lookup, draft, pod, node, &kubelet).ok();
+            }
+        }
     }
     Ok(())
-}
-
-/// The node of a pod; empty if it was not scheduled. Nothing if the pod cannot be found.
-fn node_of<'a>(lookup: &Lookup<'a>, object: &Object) -> Answered<Option<&'a str>> {
-    let pods = lookup.pods(object.namespace.as_deref().unwrap_or_default())?;
-    let pod = pods
-        .ok()
-        .and_then(|pods| pods.iter().find(|pod| pod.object.uid == object.uid));
-    Ok(pod.map(|pod| pod.node.as_str()))
 }
 
 /// The cause of all pods of a node without a kubelet that confirms that they have stopped.
