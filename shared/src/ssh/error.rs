@@ -38,6 +38,8 @@ pub enum HostError {
     Script(Evidence),
     /// With `--via=pod`: the pod does not run, or the script did not run to its end in it.
     Pod(Evidence),
+    /// See [`super::read_many`].
+    Untried(Evidence),
 }
 
 /// The details of a [`HostError`], as received. Whoever prints them has to escape them.
@@ -67,8 +69,36 @@ impl HostError {
             | Self::TooLarge(evidence)
             | Self::Forward(evidence)
             | Self::Pod(evidence)
+            | Self::Untried(evidence)
             | Self::Script(evidence) => evidence,
         }
+    }
+
+    /// Whether another node has failed for the same reason. ssh and sudo put it last, after the address or the user.
+    pub fn is_like(&self, other: &Self) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other) && self.reason() == other.reason()
+    }
+
+    fn reason(&self) -> &str {
+        self.evidence().said.rsplit(": ").next().unwrap_or_default()
+    }
+
+    /// Whether no script can run on the node.
+    pub(super) fn is_about_login(&self) -> bool {
+        matches!(
+            self,
+            Self::Ssh(_) | Self::Unreachable(_) | Self::HostKey(_) | Self::Auth(_) | Self::Sudo(_)
+        )
+    }
+
+    /// For a node that was not tried, because many others have failed like this one.
+    #[must_use]
+    pub fn untried(&self, node: &str) -> Self {
+        Self::Untried(Evidence {
+            node: node.to_owned(),
+            said: format!("all nodes that were tried have the same error: {}", self.reason()),
+            next: "fix that error, or name the nodes to read".to_owned(),
+        })
     }
 
     /// The sentence without what was said.
@@ -87,6 +117,7 @@ impl HostError {
             Self::TooLarge(_) => format!("node {node} sent too much output"),
             Self::Forward(_) => format!("cannot connect through node {node}"),
             Self::Pod(_) => format!("cannot reach node {node} by a pod"),
+            Self::Untried(_) => format!("did not connect to node {node}"),
             Self::Script(_) => format!("a command failed on node {node}"),
         }
     }

@@ -39,6 +39,8 @@ pub(super) const WIDE: [Column; 8] = [
 
 /// How many nodes a line names.
 const NAMED: usize = 5;
+/// More unreachable nodes get a row only with `-o wide`.
+const MOST_UNREACHABLE: usize = 10;
 
 /// The columns with counts for a removal.
 pub(super) fn columns(format: Format) -> &'static [Column] {
@@ -74,7 +76,14 @@ pub fn show(ui: &Ui, format: Format, list: &List, unread: &[Unread], exit: Exit)
     if rows.is_empty() {
         ui.data(list.nothing);
     } else {
-        ui.data(&cells(ui, rows));
+        let is_unreachable = |row: &&Row| row.state == State::Unreachable;
+        // The lines about what was not read count them.
+        let has_many: bool = format != Format::Wide && rows.iter().filter(is_unreachable).count() > MOST_UNREACHABLE;
+        let shown: Vec<&Row> = rows.iter().filter(|row| !(has_many && is_unreachable(row))).collect();
+        match shown.is_empty() {
+            true => ui.data(&format!("none of the {} nodes could be read", rows.len())),
+            false => ui.data(&cells(ui, &shown)),
+        }
         notes(ui, format == Format::Wide, rows);
     }
     if let Some(hint) = &list.hint {
@@ -84,7 +93,7 @@ pub fn show(ui: &Ui, format: Format, list: &List, unread: &[Unread], exit: Exit)
     Ok(exit)
 }
 
-fn cells(ui: &Ui, rows: &[Row]) -> String {
+fn cells(ui: &Ui, rows: &[&Row]) -> String {
     let styles = ui.out_styles();
     let headers = ["NODE", "CNI", "STATE", "PODS"].into_iter();
     let headers: Vec<&str> = headers.chain(COLUMNS.iter().map(|(header, _)| *header)).collect();
@@ -98,7 +107,7 @@ fn cells(ui: &Ui, rows: &[Row]) -> String {
         let counts = COLUMNS.iter().map(|column| count(column, &row.counts));
         first.into_iter().chain(counts).collect()
     };
-    ui.table(&headers, rows.iter().map(cells).collect())
+    ui.table(&headers, rows.iter().copied().map(cells).collect())
 }
 
 fn state(styles: &Styles, state: State) -> String {

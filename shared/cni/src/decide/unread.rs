@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use upkeep::ui::list;
+use upkeep::{ssh::HostError, ui::list};
 
 use crate::facts::{Cluster, Machine};
 use upkeep::finding::Severity;
 
 /// How many nodes a sentence names.
 const NAMED: usize = 5;
+/// More nodes with the same error share a line.
+const ONE_BY_ONE: usize = 3;
 
 /// The role that allows all requests to the API server.
 const ROLE: &str = "ask for the ClusterRole kubectl-cni-purge (docs/rbac)";
@@ -56,11 +58,14 @@ pub fn lacks_program(why: &str) -> bool {
 /// Everything that could not be read, in the cluster and on its nodes.
 pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
     let mut found = unread_objects(cluster);
+    found.extend(failed(
+        machines.iter().filter_map(|machine| machine.local.as_ref().err()),
+    ));
     let mut without_root: Vec<&str> = Vec::new();
     let mut parts: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
     for machine in machines {
         match &machine.local {
-            Err(error) => found.push(Unread::new(error.to_string(), error.evidence().next.as_str())),
+            Err(_) => {}
             // Everything else that is missing follows from that.
             Ok(local) if !local.is_root => without_root.push(&machine.node),
             Ok(local) => {
@@ -95,6 +100,28 @@ pub fn unread(machines: &[Machine], cluster: &Cluster) -> Vec<Unread> {
     found
 }
 
+/// The errors of nodes. A few are shown one by one, because each hint has the name or the address of its node.
+pub fn failed<'a>(errors: impl Iterator<Item = &'a HostError>) -> Vec<Unread> {
+    let mut groups: Vec<Vec<&HostError>> = Vec::new();
+    for error in errors {
+        match groups.iter_mut().find(|group| group[0].is_like(error)) {
+            Some(group) => group.push(error),
+            None => groups.push(vec![error]),
+        }
+    }
+    let single = |error: &HostError| Unread::new(error.to_string(), error.evidence().next.as_str());
+    let each = groups.into_iter().flat_map(|group| {
+        if group.len() <= ONE_BY_ONE {
+            return group.into_iter().map(single).collect();
+        }
+        let others: Vec<&String> = group[1..].iter().map(|error| &error.evidence().node).collect();
+        let mut first: Unread = single(group[0]);
+        first.evidence += &format!("; the same for {}", list(&others, NAMED));
+        vec![first]
+    });
+    each.collect()
+}
+
 /// What could not be read from the API server. If it is down, everything has the same reason.
 fn unread_objects(cluster: &Cluster) -> Vec<Unread> {
     let mut reasons: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
@@ -119,7 +146,7 @@ fn unread_objects(cluster: &Cluster) -> Vec<Unread> {
 
 #[cfg(test)]
 mod tests {
-    use upkeep::ssh::{Evidence, HostError};
+    use upkeep::ssh::Evidence;
 
     use super::*;
     use crate::facts::Local;
@@ -139,6 +166,33 @@ mod tests {
             unread: unread.collect(),
             ..Local::default()
         }
+    }
+
+    #[test]
+    fn many_nodes_with_the_same_error_share_a_line() {
+        let failing = |number: usize| {
+            let reason: &str = if number == 7 {
+                "No route to host"
+            } else {
+                "Connection refused"
+            };
+            let error = HostError::Unreachable(Evidence {
+                node: format!("n{number}"),
+                said: format!("ssh: connect to host 10.0.0.{number} port 22: {reason}"),
+                next: "check it".to_owned(),
+            });
+            machine(&format!("n{number}"), Err(error))
+        };
+        let lines: Vec<String> = sentences(&Vec::from_iter((0..200).map(failing)), &Cluster::default());
+        assert_eq!(lines.len(), 2, "{lines:?}");
+        assert!(
+            lines[0].contains("refused; the same for n1, n2, n3, n4, n5") && lines[0].contains("193 more"),
+            "{lines:?}"
+        );
+        assert!(
+            lines[1].contains("node n7") && !lines[1].contains("the same"),
+            "{lines:?}"
+        );
     }
 
     fn sentences(machines: &[Machine], cluster: &Cluster) -> Vec<String> {

@@ -21,14 +21,14 @@ const IN_KUBERNETES: &str = r#""datastore_type":"kubernetes""#;
 
 /// Adds it to the nodes that were read as root.
 pub async fn read(
-    machines: &mut [Machine],
+    machines: impl IntoIterator<Item = &mut Machine>,
     cluster: &mut Cluster,
     hosts: &Hosts,
     logins: Logins<'_>,
     catalogue: &Catalogue,
     limit: Duration,
 ) {
-    let read_as_root = machines.iter_mut().filter_map(|machine| {
+    let read_as_root = machines.into_iter().filter_map(|machine| {
         let host = hosts.host(&machine.node, &machine.address);
         let local = machine.local.as_mut().ok()?;
         local.is_root.then_some((host, local))

@@ -12,8 +12,10 @@ use upkeep::{
     error,
 };
 
-/// Objects in one page of a list.
-const PAGE: u32 = 500;
+/// Objects in one page of a list. Pages come one after another, so each costs a round trip.
+const PAGE: u32 = 2_000;
+/// How many objects [`Reader::first`] reads.
+const FIRST: u32 = 500;
 
 /// Reads objects, and remembers what it could not read.
 pub struct Reader<'a> {
@@ -90,7 +92,7 @@ impl<'a> Reader<'a> {
 
     /// Only the first objects of a kind.
     pub async fn first<K: DeserializeOwned + Clone>(&self, what: &str, path: &str, params: ListParams) -> Vec<K> {
-        let found = self.page::<K>(path, &params.limit(PAGE)).await;
+        let found = self.page::<K>(path, &params.limit(FIRST)).await;
         let found = self.known(what, found).map(|list| list.items).unwrap_or_default();
         found.into_iter().filter_map(|item| item.object).collect()
     }
