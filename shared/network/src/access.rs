@@ -8,14 +8,14 @@ use std::{
     time::Instant,
 };
 
-use futures::future::join_all;
+use k8s_openapi::api::core::v1::Node;
 use kube::ResourceExt as _;
 use upkeep::{
     Error, Result,
     client::{Agent, Connection, Limits, connect_with},
     machine::runtime_conflict,
     pods::NodePods,
-    ssh::{Evidence, Host, HostError, Hosts, Pending, address},
+    ssh::{Evidence, Host, HostError, Hosts, Pending, address, read_many},
     ui::{Ui, escape, human_duration},
 };
 
@@ -50,6 +50,24 @@ pub struct Access {
     pub facts: Facts,
     /// The output of each node, for a removal.
     pub seen: BTreeMap<String, Seen>,
+    pub(crate) focus: Focus,
+}
+
+/// The nodes that a reading logs in to. The others keep their facts from the reading before.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) enum Focus {
+    #[default]
+    All,
+    Only(BTreeSet<String>),
+}
+
+impl Focus {
+    pub fn has(&self, node: &str) -> bool {
+        match self {
+            Self::All => true,
+            Self::Only(nodes) => nodes.contains(node),
+        }
+    }
 }
 
 impl Access {
@@ -86,17 +104,18 @@ impl Access {
             pods,
             facts: Facts::default(),
             seen: BTreeMap::new(),
+            focus: Focus::All,
         })
     }
 
-    /// Replaces all that was read before.
+    /// Replaces all that was read before, except for the facts of nodes outside of the [`Focus`].
     pub async fn read(&mut self, ui: &Ui, catalogue: &Catalogue) -> Result<()> {
         let options: &Options = &self.options;
         let (mut cluster, read) = Box::pin(read_all(
             options,
             ui,
             self.connection.as_ref(),
-            self.hosts.as_ref(),
+            self.hosts.as_ref().zip(Some(&self.focus)),
             catalogue,
         ))
         .await?;
@@ -113,12 +132,23 @@ impl Access {
         if options.no_ssh && !cluster.unread.contains_key("nodes") {
             check_names(options, &cluster.nodes.iter().map(|node| node.name.clone()).collect())?;
         }
+        let Facts {
+            machines: earlier,
+            mut hosts,
+            ..
+        } = std::mem::take(&mut self.facts);
+        machines.extend(earlier.into_iter().filter(|machine| !self.focus.has(&machine.node)));
+        if self.focus != Focus::All {
+            machines.sort_by(|a, b| a.node.cmp(&b.node));
+        }
+        hosts.retain(|node, _| !self.focus.has(node));
         let blocks = blocks(&machines, &cluster, catalogue);
         cluster.ranges.extend(blocks);
         (self.facts, self.seen) = (
             Facts {
                 cluster,
                 machines,
+                hosts,
                 ..Facts::default()
             },
             seen,
@@ -164,7 +194,9 @@ impl Access {
         let (Some(hosts), Some(connection)) = (&self.hosts, &self.connection) else {
             return;
         };
-        let (machines, cluster) = (&mut self.facts.machines, &mut self.facts.cluster);
+        let machines = self.facts.machines.iter_mut();
+        let machines = machines.filter(|machine| self.focus.has(&machine.node));
+        let cluster: &mut Cluster = &mut self.facts.cluster;
         let logins = Logins::new(connection, &options.kube, ui, options.timeout);
         let pending = Pending::default();
         let work = gather::plugins::read(machines, cluster, hosts, logins, catalogue, options.timeout);
@@ -180,7 +212,7 @@ async fn read_all(
     options: &Options,
     ui: &Ui,
     connection: Option<&Connection>,
-    hosts: Option<&Hosts>,
+    hosts: Option<(&Hosts, &Focus)>,
     catalogue: &Catalogue,
 ) -> Result<(Cluster, Vec<(Machine, Seen)>)> {
     let pending = Pending::default();
@@ -204,7 +236,9 @@ async fn read_all(
         }
     };
     let both = async { futures::join!(cluster, machines) };
-    let (cluster, machines) = pending.show(ui, hosts, |names| waiting(options, names), both).await;
+    let (cluster, machines) = pending
+        .show(ui, hosts.unzip().0, |names| waiting(options, names), both)
+        .await;
     Ok((cluster, machines?))
 }
 
@@ -220,19 +254,20 @@ async fn machines(
     options: &Options,
     ui: &Ui,
     connection: Option<&Connection>,
-    hosts: &Hosts,
+    (hosts, focus): (&Hosts, &Focus),
     catalogue: &Catalogue,
     pending: &Pending,
 ) -> Result<Vec<(Machine, Seen)>> {
-    let nodes = match connection {
+    let mut nodes = match connection {
         Some(connection) => nodes(options, ui, connection).await?,
         None => {
             check_names(options, &BTreeSet::new())?;
             choice(options).nodes(ui, Ok(Vec::new()))?
         }
     };
+    nodes.retain(|node| focus.has(&node.name_any()));
     let patterns = catalogue.files();
-    let reads = nodes.iter().map(async |node| {
+    let read = async |node: &Node| {
         let name = node.name_any();
         // Without a valid address, the connection fails with the reason.
         let (address, _) = address(node, &options.ssh.ssh_hosts).unwrap_or_default();
@@ -263,8 +298,20 @@ async fn machines(
                 at: Instant::now(),
             },
         )
-    });
-    Ok(join_all(reads).await)
+    };
+    let untried = |node: &Node, error: &HostError| {
+        let machine = Machine {
+            node: node.name_any(),
+            address: address(node, &options.ssh.ssh_hosts).unwrap_or_default().0,
+            local: Err(error.untried(&node.name_any())),
+        };
+        let seen = Seen {
+            output: Vec::new(),
+            at: Instant::now(),
+        };
+        (machine, seen)
+    };
+    Ok(read_many(&nodes, read, |(machine, _)| machine.local.as_ref().err(), untried).await)
 }
 
 async fn connect(options: &Options, ui: &Ui) -> Result<Connection> {

@@ -112,8 +112,11 @@ impl Doctor<'_> {
     /// Reads all that the repairs depend on. A difference that can be a lag counts only if a second reading shows it too.
     pub(crate) async fn examine(&self, access: &mut Access) -> Result<NetworkDiagnosis> {
         self.read(access).await?;
-        let first: Vec<Problem> = checks::run(&Scene::new(&access.facts, self.catalogue, &self.options.scope));
-        let lags = first.iter().filter(|one| one.can_be_lag());
+        let mut first: Vec<Problem> = checks::run(&Scene::new(&access.facts, self.catalogue, &self.options.scope));
+        // A node outside of the focus seems to lag, because its facts are older than those of the cluster.
+        let lags = first
+            .iter()
+            .filter(|one| one.can_be_lag() && access.focus.has(&one.node));
         let lags: BTreeSet<(String, String)> = lags.map(|one| (one.node.clone(), one.text.clone())).collect();
         let may_crash: bool = access
             .facts
@@ -125,6 +128,7 @@ impl Doctor<'_> {
             self.read(access).await?;
         }
         access.facts.earlier = Some(lags);
+        first.retain(|one| one.node.is_empty() || access.focus.has(&one.node));
         self.read_evidence(access, &first).await?;
         Ok(self.diagnose(access, &[]))
     }
@@ -156,7 +160,7 @@ impl Doctor<'_> {
             .facts
             .pods
             .iter()
-            .filter(|pod| pod.component.is_some() && !pod.is_ready);
+            .filter(|pod| pod.component.is_some() && !pod.is_ready && access.focus.has(&pod.node));
         let with_files: Vec<&str> =
             nodes_with(|one| matches!(one.topic, Topic::Resolver | Topic::ProxyDown | Topic::ServiceRules));
         let nodes: BTreeSet<String> = failing

@@ -8,12 +8,12 @@ use serde_json::json;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    maintenance::{Permit, Question},
+    maintenance::{Permit, Question, Wait},
     ssh::Host,
     ui::{escape, rerun},
 };
 use upkeep_node::{
-    health::{Bootstrap, Fault, Link, NodeDiagnosis, Outlook, Repair, View},
+    health::{Bootstrap, Fault, Link, NodeDiagnosis, Outlook, Repair, View, Watch},
     images::Pruning,
 };
 
@@ -31,6 +31,8 @@ use super::{
 /// For a request to an API server that can be the broken part.
 const ASKING: Duration = Duration::from_secs(5);
 const STARTING: Duration = Duration::from_secs(45);
+/// A poll sees neither causes nor other failures, so a whole diagnosis follows after this time.
+const POLLING: Duration = Duration::from_secs(3);
 
 /// The work on one node.
 struct Target<'a> {
@@ -153,7 +155,7 @@ impl<'a> Target<'a> {
             match next(&diagnosis, &self.done, since.elapsed()) {
                 // A unit that exits at once needs a moment to show that.
                 Move::Wait(fault) if !is_dry || since.elapsed() < dry_wait(fault) => {
-                    wait.pause(&format!("for {}", self.scene.name), &fault.summary).await?;
+                    self.await_change(&mut wait, fault, diagnosis.pace).await?;
                     continue;
                 }
                 Move::Apply(repairs) => {
@@ -185,6 +187,19 @@ impl<'a> Target<'a> {
             }
             since = Instant::now();
             wait = work.run.waiting();
+        }
+    }
+
+    /// Polls only the component that fails, because a whole diagnosis slows a node that is starting.
+    async fn await_change(&self, wait: &mut Wait<'_>, fault: &Fault, pace: u32) -> Result<()> {
+        let (what, began) = (format!("for {}", self.scene.name), Instant::now());
+        let host: Host = self.work.pinned(&self.scene)?;
+        let mut watch = Watch::new(host, fault.link..=fault.link, View::default(), pace);
+        loop {
+            wait.pause(&what, &fault.summary).await?;
+            if began.elapsed() >= POLLING || !matches!(watch.poll().await, Ok(Some(_))) {
+                return Ok(());
+            }
         }
     }
 

@@ -8,14 +8,13 @@ use kube::{ResourceExt as _, api::ListParams};
 use serde_json::Value;
 use upkeep::{
     Result,
-    finding::Severity,
     ssh::{Host, Script},
 };
 use upkeep_node::health::methods::read;
 
 use super::Access;
 use crate::{
-    decide::unread::{Unread, lacks_program, unread},
+    decide::unread::{Unread, failed, lacks_program, unread},
     facts::{
         Cluster, Component, Details, Facts, HostFacts, Ipam, Local, NftTable, NotReady, Pod, SCRIPT, Upstreams,
         choices, configs, pods, services,
@@ -36,8 +35,9 @@ const RESERVED: Script = Script::new(
 impl Access {
     /// The pods, Services and settings of the pod network, and what each node has made of them.
     pub(crate) async fn read_network(&mut self) -> Result<()> {
-        let (objects, (hosts, gaps)) = futures::join!(self.read_objects(), read_hosts(self));
+        let (objects, (mut hosts, gaps)) = futures::join!(self.read_objects(), read_hosts(self));
         let (objects, known): (Facts, Facts) = (objects?, std::mem::take(&mut self.facts));
+        hosts.extend(known.hosts);
         self.facts = Facts {
             cluster: known.cluster,
             machines: known.machines,
@@ -218,6 +218,7 @@ fn not_ready(node: Node) -> Option<(String, NotReady)> {
 async fn read_hosts(access: &Access) -> (BTreeMap<String, HostFacts>, Vec<Unread>) {
     let each = access
         .locals()
+        .filter(|(name, _)| access.focus.has(name))
         .filter_map(|(name, _)| access.host(name))
         .map(async |host| {
             let ways = [FLANNEL_ADDRESS, CALICO_ADDRESS]
@@ -230,18 +231,9 @@ async fn read_hosts(access: &Access) -> (BTreeMap<String, HostFacts>, Vec<Unread
             let output = host.succeed(SCRIPT, input.as_bytes(), access.options.timeout).await;
             output.map(|output| (host.node().to_owned(), HostFacts::parse(&output)))
         });
-    let (mut hosts, mut gaps) = (BTreeMap::new(), Vec::new());
-    for result in join_all(each).await {
-        match result {
-            Ok((node, facts)) => drop(hosts.insert(node, facts)),
-            Err(error) => gaps.push(Unread {
-                severity: Severity::Warning,
-                evidence: error.to_string(),
-                hint: error.evidence().next.clone(),
-            }),
-        }
-    }
-    (hosts, gaps)
+    let results = join_all(each).await;
+    let gaps: Vec<Unread> = failed(results.iter().filter_map(|result| result.as_ref().err()));
+    (results.into_iter().flatten().collect(), gaps)
 }
 
 /// A missing tool hides nothing if the network of the node cannot have used what it shows.

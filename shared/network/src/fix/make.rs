@@ -1,6 +1,6 @@
 //! Makes one repair, verifies it, and undoes it if it has not helped.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use upkeep::{Error, Result, finding::Severity, ssh::Host};
 
@@ -10,7 +10,7 @@ use super::{
     settings::{Place, flannel_network, old_rules},
 };
 use crate::{
-    access::Access,
+    access::{Access, Focus},
     change::Edit,
     decide::{
         claim::Context,
@@ -24,6 +24,40 @@ use crate::{
     probe::Report,
     remedy::{Remedy, Repair, Setting},
 };
+
+/// For how long a diagnosis is recent enough to start a repair.
+const RECENT: Duration = Duration::from_secs(5);
+
+/// The repairs of a diagnosis after which this run has changed nothing.
+pub struct Offered {
+    repairs: Vec<Repair>,
+    focus: Focus,
+    at: Instant,
+}
+
+impl Offered {
+    pub fn by(diagnosis: &NetworkDiagnosis, focus: Focus) -> Self {
+        Self {
+            repairs: diagnosis.repairs.clone(),
+            focus,
+            at: Instant::now(),
+        }
+    }
+
+    fn is_current_for(&self, focus: &Focus) -> bool {
+        self.at.elapsed() < RECENT && (self.focus == Focus::All || self.focus == *focus)
+    }
+}
+
+/// The nodes that a repair can change.
+fn focus_of(repair: &Repair) -> Focus {
+    match repair.remedy {
+        Remedy::Set(..) | Remedy::FlannelNetwork { .. } | Remedy::Evict(_) => Focus::All,
+        Remedy::OnNode { .. } | Remedy::Kernel(_) | Remedy::Restart(_) | Remedy::RestartUnit(_) => {
+            Focus::Only(repair.nodes.clone())
+        }
+    }
+}
 
 /// The inverse of a change that was made.
 pub enum Undo {
@@ -71,12 +105,23 @@ impl Fixer<'_> {
         }
     }
 
-    /// Returns its state. `traffic` is the last probe.
-    pub(super) async fn repair(&self, access: &mut Access, repair: &Repair, traffic: &mut Report) -> RepairState {
+    /// Returns its state. `traffic` is the last probe, and `offered` comes from the last diagnosis.
+    pub(super) async fn repair(
+        &self,
+        access: &mut Access,
+        repair: &Repair,
+        traffic: &mut Report,
+        offered: &mut Option<Offered>,
+    ) -> RepairState {
         let (changer, mut made) = (&self.changer, Vec::<Undo>::new());
         let work = async {
-            self.verified(access, repair, &mut made).await?;
-            self.keeps(access, traffic).await
+            access.focus = focus_of(repair);
+            let verified: Result<Offered> = self.verified(access, repair, offered.take(), &mut made).await;
+            access.focus = Focus::All;
+            let next: Offered = verified?;
+            self.keeps(access, traffic).await?;
+            *offered = Some(next);
+            Ok::<(), Error>(())
         };
         let Err(error) = work.await else {
             return RepairState::Applied;
@@ -103,14 +148,20 @@ impl Fixer<'_> {
         state
     }
 
-    async fn verified(&self, access: &mut Access, confirmed: &Repair, made: &mut Vec<Undo>) -> Result<()> {
-        // The question and earlier repairs have taken time.
-        let fresh = self
-            .examine(access)
-            .await?
-            .repairs
-            .into_iter()
-            .find(|now| now.id == confirmed.id && now.remedy.is_covered_by(&confirmed.remedy));
+    async fn verified(
+        &self,
+        access: &mut Access,
+        confirmed: &Repair,
+        offered: Option<Offered>,
+        made: &mut Vec<Undo>,
+    ) -> Result<Offered> {
+        // The question and earlier repairs can have taken time.
+        let repairs: Vec<Repair> = match offered.filter(|offered| offered.is_current_for(&access.focus)) {
+            Some(offered) => offered.repairs,
+            None => self.examine(access).await?.repairs,
+        };
+        let mut repairs = repairs.into_iter();
+        let fresh = repairs.find(|now| now.id == confirmed.id && now.remedy.is_covered_by(&confirmed.remedy));
         if let Some(now) = fresh {
             self.make(
                 access,
@@ -124,10 +175,10 @@ impl Fixer<'_> {
         }
         let mut wait = self.changer.permit.waiting();
         let began = Instant::now();
-        loop {
+        let next: Offered = loop {
             let now: NetworkDiagnosis = self.examine(access).await?;
             let Some(why) = remaining(confirmed, access, &now) else {
-                break;
+                break Offered::by(&now, access.focus.clone());
             };
             // A change of a node works at once, but a kubelet needs time to try its pods again.
             let has_waiting_pods: bool = began.elapsed() < SETTLING
@@ -144,7 +195,7 @@ impl Fixer<'_> {
                 return Err(Error::failed(format!("the restart for {} has not helped", confirmed.id)).caused_by(why));
             }
             wait.pause(&format!("for the repair of {}", confirmed.id), &why).await?;
-        }
+        };
         // The same fault can have crashed the agent on other nodes. If it has not, C29 reports them afterwards.
         if let Remedy::Set(agent, _) = &confirmed.remedy {
             let crashed = agent
@@ -157,7 +208,7 @@ impl Fixer<'_> {
                 }
             }
         }
-        Ok(())
+        Ok(next)
     }
 
     async fn make(&self, access: &Access, repair: &Repair, made: &mut Vec<Undo>) -> Result<()> {

@@ -13,8 +13,9 @@ use upkeep::{
     ui::{Ui, escape, list, plural},
 };
 
+use self::make::Offered;
 use crate::{
-    access::Access,
+    access::{Access, Focus},
     change::{Changer, NetworkLock, Permitted},
     diagnosis::NetworkDiagnosis,
     doctor::{Doctor, Outcome, RepairState, Repaired},
@@ -33,6 +34,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance, loc
     let Doctor { ui, catalogue, .. } = doctor;
 
     let mut diagnosis = doctor.examine(access).await?;
+    let mut offered: Option<Offered> = Some(Offered::by(&diagnosis, Focus::All));
     let changer = Changer::new(ui, catalogue, access, run, lock).await?;
     let mut repairs = diagnosis.repairs.clone();
     repairs.sort_by_key(|repair| repair.remedy.rank());
@@ -62,7 +64,7 @@ pub async fn run(doctor: Doctor<'_>, access: &mut Access, run: &Maintenance, loc
             .zip(&mut rows)
             .filter(|(_, row)| row.state == RepairState::Planned)
         {
-            row.state = Box::pin(fixer.repair(access, repair, &mut traffic)).await;
+            row.state = Box::pin(fixer.repair(access, repair, &mut traffic, &mut offered)).await;
             fixer.changer.ui.data(&format!("{} {}", repair.id, row.state.word()));
         }
         fixer.changer.name_backup();
