@@ -10,6 +10,13 @@ use super::etcd::median;
 /// `on 21 LINES` runs them as root on 10.77.0.21. `$0` is the key.
 const ON: &str = r#"on() { number=$1; shift; ssh -i "$0" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=error ops@10.77.0.$number "sudo sh -ec '$*'"; }"#;
 
+/// `new_pod` returns when a new pod runs on w1.
+const NEW_POD: &str = r#"new_pod() {
+    image=$("$KUBECTL" get deployment/web -o 'jsonpath={.spec.template.spec.containers[0].image}')
+    "$KUBECTL" run new --image="$image" --overrides='{"spec": {"nodeName": "w1"}}'
+    "$KUBECTL" wait --for=condition=Ready pod/new --timeout=3m
+}"#;
+
 /// The plugin of this version, and that of another one.
 pub type Versions<'a> = (&'a Path, Option<&'a Path>);
 
@@ -52,7 +59,7 @@ impl Operator {
     pub fn shell(&self, lines: &str) -> Command {
         let mut command: Command = self.command(Path::new("/bin/sh"));
         command
-            .args(["-ec", &format!("{ON}\n{lines}")])
+            .args(["-ec", &format!("{ON}\n{NEW_POD}\n{lines}")])
             .arg(self.cluster.ssh_key());
         command
     }

@@ -17,11 +17,14 @@
 #![allow(clippy::print_stdout, clippy::print_stderr, clippy::expect_used)]
 
 mod cni;
+mod commands;
 mod database;
 mod etcd;
 mod floor;
 mod hosts;
 mod known;
+mod large;
+mod plans;
 mod probe;
 mod reboot;
 mod recover;
@@ -29,6 +32,7 @@ mod repair;
 mod residue;
 mod round;
 mod stuck;
+mod table;
 
 use std::{
     path::{Path, PathBuf},
@@ -38,15 +42,15 @@ use std::{
 
 use testsupport::{Cluster, Options};
 
-use self::round::{Load, Round, Taken, Tool};
+use self::round::{Load, Round, Tool};
 
 /// How many pods kwok processes at the same time. With its default of 4, kwok would be the limit.
 const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 11] = [
-    "rules", "probe", "reboot", "recover", "repair", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
+const SEPARATE: [&str; 12] = [
+    "rules", "probe", "reboot", "recover", "repair", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck", "plans",
 ];
 
 fn main() {
@@ -118,6 +122,10 @@ fn main() {
         stuck::stuck(&finalize, before(&finalize).as_deref());
         println!();
     }
+    if wanted("plans") {
+        plans::plans(&finalize);
+        println!();
+    }
     if !chosen.is_empty() && chosen.iter().all(|(c, _)| SEPARATE.contains(c)) {
         return;
     }
@@ -130,8 +138,7 @@ fn main() {
     }
     println!("servers: Kubernetes v1.36.3, etcd, kwok with podPlayStageParallelism {KWOK_PARALLELISM}");
     println!();
-    println!("| scenario | tool | seconds | phases | x drain | CPU s | CPU ms per pod | requests | peak MiB |");
-    println!("|---|---|---|---|---|---|---|---|---|");
+    table::header();
     let asked = std::env::var("UPKEEP_TIMES").ok().filter(|times| !times.is_empty());
     let asked: Option<usize> = asked.map(|times| times.parse().expect("UPKEEP_TIMES is a number"));
     let bench = |name: &str, load: Load, tools: &[Tool]| {
@@ -143,49 +150,7 @@ fn main() {
         let times = own
             .or(asked)
             .unwrap_or(if load.nodes * load.pods > 2_000 { 1 } else { TIMES });
-        let mut drain = None;
-        let mut taken: Vec<(Tool, Vec<Taken>)> = tools.iter().map(|tool| (*tool, Vec::new())).collect();
-        for turn in 0..times {
-            for (tool, taken) in &mut taken {
-                if turn == 0 || *tool != Tool::Drain {
-                    taken.push(run(*tool));
-                }
-            }
-            // The servers get slower with each round, so no tool is always the last.
-            taken.reverse();
-        }
-        if times % 2 == 1 {
-            taken.reverse();
-        }
-        for (tool, mut taken) in taken {
-            taken.sort_by_key(|t| t.took);
-            let range = match taken.as_slice() {
-                [fastest, .., slowest] => format!(
-                    " ({:.2} - {:.2})",
-                    fastest.took.as_secs_f64(),
-                    slowest.took.as_secs_f64()
-                ),
-                _ => String::new(),
-            };
-            let phases: String = phases(&taken);
-            let result = taken.swap_remove(taken.len() / 2);
-            if tool == Tool::Drain {
-                drain = Some(result.took);
-            }
-            let ratio = drain.map_or("-".into(), |d| {
-                format!("{:.1}", d.as_secs_f64() / result.took.as_secs_f64())
-            });
-            println!(
-                "| {} | {} | {:.2}{range} | {phases} | {ratio} | {:.2} | {:.2} | {} | {:.1} |",
-                load.title,
-                tool.title(),
-                result.took.as_secs_f64(),
-                result.usage.cpu,
-                result.usage.cpu * 1_000.0 / f64::from(load.nodes * load.pods),
-                result.requests.map_or("-".into(), |n| n.to_string()),
-                result.usage.peak_mib,
-            );
-        }
+        table::compare(load.title, (load.nodes * load.pods) as usize, tools, times, run);
     };
     let before = before(&evacuate);
     let now = Tool::Evacuate(&evacuate);
@@ -229,23 +194,14 @@ fn main() {
         load("100 nodes x 110 pods x 2 s, --parallel 100", 100, 110, None),
         &ours,
     );
+    if wanted("large") || wanted("commands") {
+        drop(cluster);
+        let mut tools: Vec<Tool> = [&[Tool::Drain], &ours[..], &[Tool::Floor]].concat();
+        tools.retain(|_| wanted("large"));
+        large::large(&tools, wanted("commands"), asked.unwrap_or(TIMES));
+    }
     println!();
     println!("fixed calculation after: {} ms", fixed_loop().as_millis());
-}
-
-/// The medians of the seconds before the first eviction, from there to the last one, and after that.
-fn phases(taken: &[Taken]) -> String {
-    let median = |phase: fn(&Taken) -> f64| {
-        let mut seconds: Vec<f64> = taken.iter().map(phase).collect();
-        seconds.sort_by(f64::total_cmp);
-        seconds[seconds.len() / 2]
-    };
-    format!(
-        "{:.3} + {:.3} + {:.3}",
-        median(|run| run.evictions[0]),
-        median(|run| run.evictions[1] - run.evictions[0]),
-        median(|run| run.took.as_secs_f64() - run.evictions[1])
-    )
 }
 
 /// The name in an argument, and the number of measurements if it has one: `110` or `110=15`.

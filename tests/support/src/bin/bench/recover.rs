@@ -17,7 +17,7 @@ const COPIED_CERTIFICATES: Incident = Incident {
 const COPY: &str = "on 11 tar -cC /etc/kubernetes/pki . | on 13 tar -xC /etc/kubernetes/pki
 on 13 'systemctl stop kubelet; pkill -KILL -x \"etcd|kube-apiserver\"; systemctl start kubelet; until pgrep -x etcd; do sleep 0.5; done'";
 
-/// The steps of `recover`, without a diagnosis, a backup or a comparison of the data.
+/// The steps of `recover` and its proof that each API server and each member works, without a diagnosis or a backup.
 const SCRIPT: &str = r#"on 13 'cd /etc/kubernetes/pki; rm apiserver.crt apiserver.key etcd/peer.* etcd/server.*
     version=--kubernetes-version=$(kubeadm version -o short)
     kubeadm init phase certs apiserver --control-plane-endpoint=10.77.0.1:6443 --service-cidr=10.96.0.0/16 $version
@@ -25,6 +25,10 @@ const SCRIPT: &str = r#"on 13 'cd /etc/kubernetes/pki; rm apiserver.crt apiserve
     until curl -fsm 3 --noproxy 127.0.0.1 http://127.0.0.1:2381/readyz; do sleep 0.5; done
     systemctl stop kubelet; pkill -KILL -x kube-apiserver || :; systemctl start kubelet'
 until "$KUBECTL" --server=https://10.77.0.13:6443 --request-timeout=4s get --raw /readyz; do sleep 0.5; done
+for number in 11 12 13; do
+    "$KUBECTL" --server=https://10.77.0.$number:6443 get --raw /readyz
+    on $number 'curl -fsm 3 --noproxy 127.0.0.1 http://127.0.0.1:2381/readyz'
+done
 "$KUBECTL" label --overwrite namespace default written=$$"#;
 
 /// `$1` is the plugin, and the other arguments are its flags.

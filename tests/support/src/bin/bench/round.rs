@@ -7,7 +7,7 @@ use std::{
 };
 
 use k8s_openapi::jiff::Timestamp;
-use serde_json::{Value, json};
+use serde_json::json;
 use testsupport::{Cluster, Node, Ns, Shape, wait_for};
 
 use super::floor;
@@ -69,11 +69,18 @@ pub struct Usage {
     pub cpu: f64,
 }
 
+/// The nodes that a tool empties.
+pub struct Drain<'a> {
+    pub cluster: &'a Cluster,
+    pub kubeconfig: &'a Path,
+    pub nodes: Vec<String>,
+    /// See [`Load::in_flight`].
+    pub in_flight: usize,
+}
+
 pub struct Round<'a> {
-    cluster: &'a Cluster,
     namespace: Ns<'a>,
-    nodes: Vec<String>,
-    in_flight: usize,
+    drain: Drain<'a>,
 }
 
 impl<'a> Round<'a> {
@@ -100,25 +107,51 @@ impl<'a> Round<'a> {
         }
         // Created last, so that no pod starts there.
         size("spare".into(), load.nodes * load.pods * 2);
-        Self {
+        let drain = Drain {
             cluster,
-            namespace,
+            kubeconfig: cluster.kubeconfig(),
             nodes,
             in_flight: load.in_flight,
-        }
+        };
+        Self { namespace, drain }
     }
 
-    /// Runs the tool, checks that the nodes are empty, and deletes everything.
+    /// Runs the tool, and deletes everything.
     pub fn run(self, tool: Tool<'_>) -> Taken {
+        let taken: Taken = self.drain.run(tool);
+        for object in self.namespace.list("apps/v1/Deployment") {
+            let name: &str = object["metadata"]["name"].as_str().unwrap_or_default();
+            self.namespace.scale("apps/v1/Deployment", name, 0);
+        }
+        // Lists of thousands of pods would slow down their deletion.
+        wait_for("no replicas", PATIENCE, || {
+            (replicas(&self.namespace, "replicas") == 0).then_some(())
+        });
+        wait_for("an empty namespace", PATIENCE, || {
+            self.namespace.pods().is_empty().then_some(())
+        });
+        let cluster: &Cluster = self.drain.cluster;
+        for node in cluster.list("v1/Node", "", "") {
+            cluster.delete("v1/Node", "", node["metadata"]["name"].as_str().unwrap_or_default());
+        }
+        taken
+    }
+}
+
+impl Drain<'_> {
+    /// Runs the tool, and checks that the nodes are empty.
+    pub fn run(&self, tool: Tool<'_>) -> Taken {
         wait_until_idle();
         let mark = self.cluster.audit().mark();
         let (began, clock) = (Instant::now(), Timestamp::now());
         let usage = self.command(tool);
         let took = began.elapsed();
-        let pods = self.namespace.pods();
-        let stays = |pod: &&Value| self.nodes.iter().any(|node| pod["spec"]["nodeName"] == **node);
-        let left = pods.iter().filter(stays).count();
-        assert_eq!(left, 0, "{} left pods", tool.title());
+        for node in &self.nodes {
+            let left = self
+                .cluster
+                .items(&format!("/api/v1/pods?fieldSelector=spec.nodeName={node}"));
+            assert_eq!(left.len(), 0, "{} left pods", tool.title());
+        }
         let agent = match tool {
             Tool::Drain => "kubectl/",
             Tool::Evacuate(_) | Tool::Before(_) => "kubectl-evacuate/",
@@ -130,7 +163,6 @@ impl<'a> Round<'a> {
         let times = evictions.filter_map(|request| request.received.parse::<Timestamp>().ok());
         let evictions: [f64; 2] = [times.clone().min(), times.max()]
             .map(|time| time.expect("an eviction").duration_since(clock).as_secs_f64());
-        self.clean();
         Taken {
             took,
             evictions,
@@ -159,28 +191,8 @@ impl<'a> Round<'a> {
             }
         };
         command.env_clear().envs(self.cluster.env()).args(&self.nodes);
+        command.env("KUBECONFIG", self.kubeconfig);
         measured(command).1
-    }
-
-    fn clean(&self) {
-        for object in self.namespace.list("apps/v1/Deployment") {
-            self.namespace.scale(
-                "apps/v1/Deployment",
-                object["metadata"]["name"].as_str().unwrap_or_default(),
-                0,
-            );
-        }
-        // Lists of thousands of pods would slow down their deletion.
-        wait_for("no replicas", PATIENCE, || {
-            (replicas(&self.namespace, "replicas") == 0).then_some(())
-        });
-        wait_for("an empty namespace", PATIENCE, || {
-            self.namespace.pods().is_empty().then_some(())
-        });
-        for node in self.cluster.list("v1/Node", "", "") {
-            self.cluster
-                .delete("v1/Node", "", node["metadata"]["name"].as_str().unwrap_or_default());
-        }
     }
 }
 
@@ -219,6 +231,13 @@ pub fn with_few_files(plugin: &Path) -> Command {
 
 /// Runs a program to its end. Returns its duration and its resource usage.
 pub fn measured(mut command: Command) -> (Duration, Usage) {
+    let (took, used, status) = until_exit(&mut command);
+    assert!(status.success(), "{command:?} failed: {status}");
+    (took, used)
+}
+
+/// The same for a program that may fail.
+pub fn until_exit(command: &mut Command) -> (Duration, Usage, std::process::ExitStatus) {
     let began = Instant::now();
     let mut child = command
         .stdout(Stdio::null())
@@ -233,8 +252,7 @@ pub fn measured(mut command: Command) -> (Duration, Usage) {
         }
         std::thread::sleep(Duration::from_millis(5));
     };
-    assert!(status.success(), "{command:?} failed: {status}");
-    (began.elapsed(), used)
+    (began.elapsed(), used, status)
 }
 
 /// The resource usage of a process so far. The kernel deletes it with the process.

@@ -103,11 +103,7 @@ fn fill(cluster: &Cluster) {
             "scope": "Namespaced", "versions": [version], "names": {"plural": plural, "singular": format!("kind{i}"),
             "kind": kind, "listKind": format!("{kind}List")}}})
     });
-    post(
-        cluster,
-        "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
-        definitions,
-    );
+    cluster.create_many("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", definitions);
     wait_for("the definitions", Duration::from_secs(300), || {
         let all = cluster.list("apiextensions.k8s.io/v1/CustomResourceDefinition", "", "");
         let established = |d: &&Value| {
@@ -119,33 +115,18 @@ fn fill(cluster: &Cluster) {
         (all.iter().filter(established).count() == KINDS).then_some(())
     });
     let maps = (0..OBJECTS).map(|i| json!({"metadata": {"name": format!("o-{i}")}, "data": {"k": "v".repeat(500)}}));
-    post(cluster, &format!("/api/v1/namespaces/{NAMESPACE}/configmaps"), maps);
+    cluster.create_many(&format!("/api/v1/namespaces/{NAMESPACE}/configmaps"), maps);
     let pods = (0..STUCK).map(|i| {
         json!({"metadata": {"name": format!("p-{i}"), "finalizers": ["example.com/cleanup"]},
             "spec": {"containers": [{"name": "c", "image": "i"}]}})
     });
-    post(cluster, &format!("/api/v1/namespaces/{NAMESPACE}/pods"), pods);
+    cluster.create_many(&format!("/api/v1/namespaces/{NAMESPACE}/pods"), pods);
     cluster.delete("v1/Namespace", "", ns.name());
     wait_for("the pods to be deleted", Duration::from_secs(120), || {
         let pods = cluster.list("v1/Pod", NAMESPACE, "");
         let going = pods.iter().filter(|p| p["metadata"]["deletionTimestamp"].is_string());
         (going.count() == STUCK).then_some(())
     });
-}
-
-fn post(cluster: &Cluster, path: &str, objects: impl Iterator<Item = Value> + Send) {
-    let client = cluster.client();
-    let sent = futures::stream::iter(objects).for_each_concurrent(64, |object| {
-        let client = client.clone();
-        let request = http::Request::post(path)
-            .header("content-type", "application/json")
-            .body(object.to_string().into_bytes())
-            .expect("a request");
-        async move {
-            client.request::<Value>(request).await.expect("created");
-        }
-    });
-    cluster.block_on(sent);
 }
 
 fn diagnosed(cluster: &Cluster, finalize: &Path) -> (Duration, f64) {
