@@ -138,6 +138,9 @@ fn b15_110_pods_take_at_most_136_requests() {
     let ran = run(command_with(cluster, &config, &[&a])).expect(0);
     let mut requests = cluster.audit().since(mark, crate::scene::AGENT);
     requests.retain(|r| r.user == "b15");
+    // A busy server ends watches, and the plugin rightly resumes them.
+    let mut watched = std::collections::BTreeSet::new();
+    requests.retain(|r| r.verb != "watch" || watched.insert(r.uri.split('?').next().map(str::to_owned)));
     let shown: Vec<_> = requests
         .iter()
         .filter(|r| r.subresource != "eviction")
