@@ -1,10 +1,16 @@
 //! Suggestions for mistyped flags and words.
 
-use clap::error::{ContextKind, ContextValue, Error};
+use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
+
+use crate::ssh::SshArgs;
 
 /// Parses the command line. If it is invalid, exits with the error of clap, which suggests another flag only for a
 /// typo. From now on, printed commands repeat its flags for the cluster: see [`crate::ui::command`].
 pub(super) fn parse_as<C: clap::Parser>(mut command: clap::Command, arguments: Vec<std::ffi::OsString>) -> C {
+    let has_sudo: bool = command.get_arguments().any(|flag| flag.get_id() == "sudo");
+    if let Some(why) = SshArgs::invalid_variable().filter(|_| has_sudo) {
+        clap::Error::raw(ErrorKind::InvalidValue, why + "\n").exit();
+    }
     let parsed = command.try_get_matches_from_mut(arguments).and_then(|matches| {
         crate::ui::Invocation::of(&command, &matches).keep();
         C::from_arg_matches(&matches).map_err(|error| error.format(&mut command))

@@ -36,7 +36,7 @@ impl ViaArgs {
     pub fn check(&self, ssh: &SshArgs, risky: Option<&str>) -> Result<()> {
         match risky {
             _ if !self.is_pod() => Ok(()),
-            _ if *ssh != SshArgs::default() => {
+            _ if ssh.is_typed() => {
                 Err(Error::usage("--via=pod cannot be combined with SSH options")
                     .hint("the pod runs as root: remove them"))
             }

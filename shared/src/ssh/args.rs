@@ -1,19 +1,22 @@
 //! The flags for connections by SSH.
 
-use std::path::PathBuf;
+use std::{env, path::PathBuf};
 
 use super::address::is_address;
 use crate::{
-    args::{NODE, without_kind},
+    args::{NODE, parse_bool, without_kind},
     error::Error,
 };
+
+const SUDO: &str = "KUBECTL_UPKEEP_SUDO";
+const SSH_USER: &str = "KUBECTL_UPKEEP_SSH_USER";
 
 /// The flags of all plugins that connect to nodes, to be flattened into the flags of a plugin.
 #[derive(clap::Args, Debug, Clone, Default, PartialEq, Eq)]
 #[command(next_help_heading = "SSH options")]
 pub struct SshArgs {
-    /// Log in to nodes as this user instead of the user that ssh would choose
-    #[arg(long, value_name = "USER")]
+    /// Log in to nodes as this user instead of the user that ssh would choose [env: KUBECTL_UPKEEP_SSH_USER]
+    #[arg(long, value_name = "USER", env = if_set(SSH_USER), hide_env = true)]
     pub ssh_user: Option<String>,
 
     /// Connect to this port of nodes instead of the port that ssh would choose
@@ -32,12 +35,34 @@ pub struct SshArgs {
     #[arg(long = "ssh-host", value_name = "NODE=ADDRESS", value_parser = parse_host)]
     pub ssh_hosts: Vec<(String, String)>,
 
-    /// Run commands on nodes as root, with sudo. Asks once for its password, or runs $SUDO_ASKPASS
-    #[arg(long)]
+    /// Run commands on nodes as root, with sudo. Asks once for its password, or runs $SUDO_ASKPASS [env: KUBECTL_UPKEEP_SUDO]
+    #[arg(long, env = if_set(SUDO), hide_env = true)]
     pub sudo: bool,
 }
 
 impl SshArgs {
+    /// Whether the command line has one of them. The variables apply to every command, so they conflict with no flag.
+    pub fn is_typed(&self) -> bool {
+        let of_variables = Self {
+            sudo: self.sudo && value_of(SUDO).is_some_and(|value| parse_bool(&value) == Ok(true)),
+            ssh_user: value_of(SSH_USER),
+            ..Self::default()
+        };
+        *self != of_variables && *self != Self::default()
+    }
+
+    /// Whether a command that also works without SSH should use it. A user name in the environment is not enough.
+    pub fn is_wanted(&self) -> bool {
+        self.sudo || self.is_typed()
+    }
+
+    /// What is wrong with the variables. clap would blame the flag, which the user has not typed.
+    pub(crate) fn invalid_variable() -> Option<String> {
+        let value: String = value_of(SUDO)?;
+        let why: String = parse_bool(&value).err()?;
+        Some(format!("invalid value {value:?} of the variable {SUDO}: {why}"))
+    }
+
     /// The flags with which another command connects to the wanted nodes in the same way.
     pub fn flags(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
         let mut flags: Vec<String> = Vec::new();
@@ -75,6 +100,16 @@ impl SshArgs {
                 .hint("correct the path in --ssh-identity")
         })
     }
+}
+
+/// `None`: the variable is not set, or is empty.
+fn value_of(variable: &str) -> Option<String> {
+    env::var(variable).ok().filter(|value| !value.is_empty())
+}
+
+/// clap would take an empty variable for a value.
+fn if_set(variable: &'static str) -> Option<&'static str> {
+    value_of(variable).map(|_| variable)
 }
 
 /// An option as `ssh -o` takes it.

@@ -1,6 +1,6 @@
 //! Which command the arguments name.
 
-use upkeep::{Error, Result, args::meant, ssh::SshArgs, ui::quoted};
+use upkeep::{Error, Result, args::meant, ui::quoted};
 use upkeep_network::descriptions;
 
 use super::{Cli, removal::RemovalArgs};
@@ -33,7 +33,7 @@ impl Cli {
     pub fn wanted(&self) -> Result<Wanted<'_>> {
         let hint = "see 'kubectl cni-purge --help' for usage";
         let usage = |text: &str| Err(Error::usage(text).hint(hint));
-        let has_ssh_options = self.ssh != SshArgs::default() || self.via.via.is_some();
+        let has_ssh_options = self.ssh.is_typed() || self.via.via.is_some();
         if self.no_ssh && has_ssh_options {
             return usage("--no-ssh cannot be combined with other SSH options");
         }

@@ -228,7 +228,11 @@ pub enum Wanted<'a> {
 impl Cli {
     /// Whether to connect to nodes.
     pub fn uses_ssh(&self) -> bool {
-        self.by_ssh || self.ssh != SshArgs::default()
+        self.has_ssh_flags() || (self.ssh.is_wanted() && !self.is_direct())
+    }
+
+    fn has_ssh_flags(&self) -> bool {
+        self.by_ssh || self.ssh.is_typed()
     }
 
     /// How to reach etcd. Asks for a missing password.
@@ -256,7 +260,7 @@ impl Cli {
     /// Whether to query endpoints instead of the API server. Flags that name a cluster are stronger than
     /// `ETCDCTL_ENDPOINTS`, which can be of another one.
     pub fn is_direct(&self) -> bool {
-        let names_a_cluster = self.uses_ssh() || names_a_cluster(&self.kube);
+        let names_a_cluster = self.has_ssh_flags() || names_a_cluster(&self.kube);
         let from_environment = std::env::var("ETCDCTL_ENDPOINTS").is_ok_and(|urls| urls == self.endpoints.join(","));
         let has_endpoints = self.endpoints.iter().any(|url| !url.is_empty());
         has_endpoints && !(names_a_cluster && from_environment)

@@ -7,7 +7,6 @@ use upkeep::{
     Error, Result,
     args::{parse_duration, switch},
     pods::ViaArgs,
-    ssh::SshArgs,
 };
 use upkeep_node::images::Pruning;
 
@@ -162,7 +161,7 @@ impl Cli {
             ("--step-timeout", host.step_timeout.is_some(), &all),
             (
                 "an SSH option",
-                self.ssh != SshArgs::default() || self.via != ViaArgs::default(),
+                self.ssh.is_typed() || self.via != ViaArgs::default(),
                 &all,
             ),
         ];

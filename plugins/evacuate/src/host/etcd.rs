@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use upkeep::{Result, args::DryRun, endpoint::host_of, ssh::SshArgs};
+use upkeep::{Result, args::DryRun, endpoint::host_of};
 use upkeep_etcd::{Access, Consent, Operation, Options, Row, State, Verdict};
 
 use super::{
@@ -14,7 +14,7 @@ impl Work<'_> {
     /// For a machine that is off, a kubeconfig is enough.
     pub(super) async fn access(&self, scene: &Scene) -> Result<Access> {
         let mut ssh = self.options.ssh.clone();
-        let uses_ssh = scene.machine.is_some() || ssh != SshArgs::default();
+        let uses_ssh = scene.machine.is_some() || ssh.is_wanted();
         // It takes each named machine for one of the control plane.
         ssh.ssh_hosts.retain(|(name, _)| {
             scene

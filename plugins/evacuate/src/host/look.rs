@@ -49,7 +49,7 @@ impl Work<'_> {
         let scenes = try_join_all(scenes).await?;
         if operation != Operation::PruneImages && scenes.iter().any(|scene| scene.is_control_plane(self.options)) {
             // For a reboot, it is only a warning. For a machine that is off, a kubeconfig is enough.
-            let has_ssh: bool = !self.options.is_powered_off || self.options.ssh != Default::default();
+            let has_ssh: bool = !self.options.is_powered_off || self.options.ssh.is_wanted();
             let asked = nodes.iter().filter(|node| {
                 has_ssh
                     && node.ready != Ready::Unknown

@@ -124,7 +124,7 @@ impl Case<'_> {
                 .push("etcd is external: if the machine had a member, remove it yourself".to_owned());
         }
         // A snapshot needs SSH to another node.
-        let has_ssh = self.options.ssh != Default::default();
+        let has_ssh = self.options.ssh.is_wanted();
         next.steps = chosen([
             (Step::Save, true),
             (Step::Snapshot, member.is_some() && has_ssh),
