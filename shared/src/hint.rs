@@ -113,6 +113,16 @@ impl Hints {
         self
     }
 
+    /// The words of all steps, and their command, for a screen that gives the command a line of its own. `None`: there is
+    /// no command, or more than one.
+    pub fn only_command(&self) -> Option<(String, &str)> {
+        let commands: Vec<&Command> = self.0.iter().filter_map(|hint| hint.command.as_ref()).collect();
+        let [command] = commands[..] else { return None };
+        let mut words: Vec<String> = self.0.iter().map(Hint::words).collect();
+        words.retain(|words| !words.is_empty());
+        Some((words.join("; "), &command.line))
+    }
+
     /// The same steps, with those for the node `own` on all of `nodes`.
     #[must_use]
     pub fn moved(mut self, own: &str, nodes: &[String]) -> Self {
@@ -124,25 +134,36 @@ impl Hints {
     }
 }
 
+impl Hint {
+    /// Its text, and the place of its command.
+    fn words(&self) -> String {
+        let on_node = self.command.as_ref().filter(|command| command.place == Place::Node);
+        let place: String = match on_node.map(|command| command.nodes.as_slice()) {
+            None => return self.text.clone(),
+            Some([]) => "as root".to_owned(),
+            Some([node]) => format!("on node {node}, as root"),
+            Some(nodes) => format!("on each of the nodes {}, as root", list(nodes, MOST_NODES)),
+        };
+        match self.text.is_empty() {
+            true => place,
+            false => format!("{}, {place}", self.text),
+        }
+    }
+}
+
 impl fmt::Display for Hint {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text: &str = &self.text;
-        let Some(Command { place, nodes, line }) = &self.command else {
-            return out.write_str(text);
+        let words: String = self.words();
+        let Some(Command { place, line, .. }) = &self.command else {
+            return out.write_str(&words);
         };
-        let of_place: String = match (place, nodes.as_slice()) {
-            (Place::Local, _) => String::new(),
-            (Place::Node, []) => "as root".to_owned(),
-            (Place::Node, [node]) => format!("on node {node}, as root"),
-            (Place::Node, _) => format!("on each of the nodes {}, as root", list(nodes, MOST_NODES)),
-        };
-        match (text, of_place.as_str()) {
-            // Quotes around a command would be confused with its own.
-            ("", "") if line.contains('\'') => out.write_str(line),
-            (_, "") if line.contains('\'') => write!(out, "{text}: {line}"),
-            ("", "") => write!(out, "run '{line}'"),
-            (only, "") | ("", only) => write!(out, "{only}: '{line}'"),
-            _ => write!(out, "{text}, {of_place}: '{line}'"),
+        // Quotes around a command would be confused with its own.
+        let is_bare: bool = *place == Place::Local && line.contains('\'');
+        match (words.is_empty(), is_bare) {
+            (true, true) => out.write_str(line),
+            (false, true) => write!(out, "{words}: {line}"),
+            (true, false) => write!(out, "run '{line}'"),
+            (false, false) => write!(out, "{words}: '{line}'"),
         }
     }
 }

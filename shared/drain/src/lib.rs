@@ -50,6 +50,7 @@ pub use self::{
         commands,
         filters::{Allowed, ChoosePods, PlacedPod},
         options::{OnBlocked, OnOutage, Options, PoweredOff, SurgeMode, WaitJobs, millis},
+        pdb::blocks_each_drain,
     },
     time::{BACK, Time},
 };

@@ -36,9 +36,10 @@ pub use self::{
         usage,
     },
     decide::{
-        Change, EtcdDiagnosis, Finding, OtherEndpoint, Row, Severity, State, Unchecked, Verdict, changes, decide,
+        Bearing, Change, EtcdDiagnosis, Finding, OtherEndpoint, Row, Severity, State, Unchecked, Verdict, changes,
+        decide,
         hosts::{HostState, Root, tools},
-        is_loopback, outage, own_command,
+        is_loopback, outage, own_command, ssh_command,
     },
     facts::{Facts, Layout, Sample, Usage, Via},
     gather::{hosts::observe, kubernetes, machines::data_folder},

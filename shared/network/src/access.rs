@@ -98,14 +98,22 @@ impl Access {
             }
         };
         Ok(Self {
+            pods,
+            ..Self::over(options, connection, hosts)
+        })
+    }
+
+    /// Uses the connections of the caller, and starts no pods.
+    pub fn over(options: Options, connection: Option<Connection>, hosts: Option<Hosts>) -> Self {
+        Self {
             options,
             connection,
             hosts,
-            pods,
+            pods: None,
             facts: Facts::default(),
             seen: BTreeMap::new(),
             focus: Focus::All,
-        })
+        }
     }
 
     /// Replaces all that was read before, except for the facts of nodes outside of the [`Focus`].
@@ -197,7 +205,8 @@ impl Access {
         let machines = self.facts.machines.iter_mut();
         let machines = machines.filter(|machine| self.focus.has(&machine.node));
         let cluster: &mut Cluster = &mut self.facts.cluster;
-        let logins = Logins::new(connection, &options.kube, ui, options.timeout);
+        let mut logins = Logins::new(connection, &options.kube, ui, options.timeout);
+        logins.reviews_tokens = options.reviews_tokens;
         let pending = Pending::default();
         let work = gather::plugins::read(machines, cluster, hosts, logins, catalogue, options.timeout);
         let work = pending.until("the CNI plugins of the nodes", work);

@@ -125,6 +125,22 @@ impl Found {
         self.topic.is_symptom() && self.causes(all).is_empty()
     }
 
+    /// Whether it can follow from these nodes being away, or from their pods of the network still starting.
+    pub fn can_follow_absence_of(&self, absent: &BTreeSet<&str>) -> bool {
+        use Topic::*;
+        let is_there: bool = self.nodes().all(|node| absent.contains(node));
+        !absent.is_empty()
+            && match self.topic {
+                // The other nodes lose their sessions and routes too, and their agents then are not Ready.
+                Bgp | Routes => true,
+                Agent => is_there || self.severity < Severity::Critical,
+                Plugin | ProxyDown | ServiceRules | AgentFiles | StrayPods | NodeNetwork | Sandboxes | SystemPod => {
+                    is_there
+                }
+                _ => false,
+            }
+    }
+
     /// For the line of effects.
     pub fn phrase(&self) -> &'static str {
         self.topic.effect().map_or("", |effect| effect.phrase)

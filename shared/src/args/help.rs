@@ -34,9 +34,21 @@ pub fn parse_with_pages<C: clap::Parser>(arguments: Vec<OsString>, summary: &'st
     let command: Command = match page(C::command, &arguments, pages) {
         Some(page) => C::command().override_help(page),
         None if arguments.iter().any(|argument| argument == "--help") => C::command(),
-        None => C::command().override_help(format!("{summary}\n{}", include_str!("summary.txt"))),
+        None => C::command().override_help(format!("{summary}\n{}", common_flags(&C::command()))),
     };
     parse_as(command, arguments)
+}
+
+/// The end of `-h`. A plugin that only reads has no flags for changes.
+fn common_flags(command: &Command) -> String {
+    let makes_changes: bool = command.get_arguments().any(|flag| flag.get_long() == Some("yes"));
+    let [_, (mark, flags), _] = SHARED;
+    let flags: String = if makes_changes {
+        format!("{flags}\n")
+    } else {
+        String::new()
+    };
+    include_str!("summary.txt").replace(&format!("{mark}\n"), &flags)
 }
 
 fn is_help(argument: &OsString) -> bool {

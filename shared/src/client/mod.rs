@@ -195,6 +195,22 @@ impl Connection {
         }
     }
 
+    /// The same connection to a server that is known to be down. Each request fails at once, and so waits for no time limit.
+    pub fn failing_with(&self, error: Error) -> Self {
+        let service = tower::service_fn(move |_: http::Request<kube::client::Body>| {
+            std::future::ready(Err::<http::Response<kube::client::Body>, Error>(error.clone()))
+        });
+        Self {
+            client: kube::Client::new(service, &self.namespace),
+            ..self.clone()
+        }
+    }
+
+    /// Whether no kubeconfig has chosen its server.
+    pub fn has_default_server(&self) -> bool {
+        self.server.trim_end_matches('/') == error::DEFAULT_SERVER
+    }
+
     /// The error as kubectl would print it.
     pub fn explain(&self, error: &kube::Error) -> Error {
         let explained: Error = error::from_kube(error, &self.server);

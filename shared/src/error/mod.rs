@@ -11,7 +11,7 @@ mod transport;
 pub(crate) use api::{DEFAULT_SERVER, not_kubernetes};
 pub use api::{describe, from_kube, is_transient, status};
 pub use exit::Exit;
-pub use transport::{NoAnswer, TooLarge, Wait, is_too_large};
+pub use transport::{NoAnswer, TooLarge, Unreached, Wait, is_too_large};
 pub(crate) use transport::{ViaProxy, is_closed};
 
 use std::fmt;

@@ -9,6 +9,7 @@ use std::time::Duration;
 use super::api::{DEFAULT_SERVER, not_kubernetes, one_line};
 use super::tls::tls_words;
 use super::{Error, Exit};
+use crate::tls::{Refused, Why};
 
 /// What the client waited for when the time limit expired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -91,6 +92,35 @@ impl std::fmt::Display for ViaProxy {
 impl StdError for ViaProxy {
     fn source(&self) -> Option<&(dyn StdError + 'static)> {
         Some(&self.source)
+    }
+}
+
+/// Why a request has not reached the API server. Each has another fix.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unreached {
+    /// Its name does not resolve.
+    NoSuchHost,
+    /// Nothing listens at its port.
+    Refused,
+    /// The time limit expired.
+    Timeout,
+    /// Its certificate is not accepted.
+    Certificate(Why),
+    /// Any other reason.
+    Other,
+}
+
+impl Unreached {
+    /// For an error without a status.
+    pub fn of(error: &kube::Error) -> Self {
+        let refused = chain(error).find_map(|link| Refused::of(link.downcast_ref()?));
+        match (find(error), refused) {
+            (_, Some(refused)) => Self::Certificate(refused.why),
+            (Cause::NoSuchHost, _) => Self::NoSuchHost,
+            (Cause::Refused, _) => Self::Refused,
+            (Cause::Timeout(_), _) => Self::Timeout,
+            _ => Self::Other,
+        }
     }
 }
 

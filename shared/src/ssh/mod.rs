@@ -203,7 +203,7 @@ impl Hosts {
     }
 
     /// Whether `ssh` asks the user now. Then nothing else should write to the terminal.
-    pub(crate) fn is_asking(&self) -> bool {
+    pub fn is_asking(&self) -> bool {
         let asking = self.shared.asking.as_ref();
         asking.is_some_and(|asking| asking.try_lock().is_err())
     }

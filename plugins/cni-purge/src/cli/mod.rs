@@ -204,6 +204,7 @@ impl Cli {
             probe: self.probe,
             probe_to: self.probe_to.clone(),
             fix: self.fix,
+            reviews_tokens: true,
             prints_document: self.output.unwrap_or_default().is_document(),
         }
     }

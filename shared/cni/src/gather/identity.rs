@@ -41,6 +41,8 @@ pub struct Logins<'a> {
     /// The flags of the user without credentials.
     server: KubeArgs,
     ui: &'a Ui,
+    /// Without TokenReviews, only a request with the token shows whether it is valid.
+    pub reviews_tokens: bool,
     /// The address and the port of the Service `kubernetes`.
     service: OnceCell<Option<(String, i32)>>,
     /// By user: each node has its own token, but all of them belong to the ServiceAccount of the CNI.
@@ -78,6 +80,7 @@ impl<'a> Logins<'a> {
             reader: Reader::new(connection),
             server,
             ui,
+            reviews_tokens: true,
             service: OnceCell::new(),
             answers: Mutex::default(),
         }
@@ -150,6 +153,9 @@ impl<'a> Logins<'a> {
 
     /// The user to whom a token belongs, or why it is invalid. Nothing if there is no answer.
     async fn review(&self, token: &Secret) -> Option<Result<String, String>> {
+        if !self.reviews_tokens {
+            return None;
+        }
         let review = TokenReview {
             spec: TokenReviewSpec {
                 token: Some(token.0.clone()),

@@ -17,6 +17,8 @@ pub enum Examination<'a> {
     Units,
     /// All that a node needs.
     Whole,
+    /// The same, and the certificates and disks of each node.
+    WithVitals,
     /// The proofs of the control plane if etcd has its quorum, else this depth.
     ProofsOr(Depth),
 }
@@ -26,11 +28,12 @@ impl Examination<'_> {
         let depth: Depth = match self {
             Self::Kept(earlier) => return keep(earlier, facts),
             Self::Units => Depth::Units,
-            Self::Whole => Depth::Whole,
+            Self::Whole | Self::WithVitals => Depth::Whole,
             Self::ProofsOr(depth) => depth,
         };
         let mut view = View {
             depth,
+            reads_vitals: matches!(self, Self::WithVitals),
             ..View::default()
         };
         if matches!(self, Self::ProofsOr(_)) {

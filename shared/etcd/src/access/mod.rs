@@ -17,6 +17,7 @@ use kube::Api;
 use upkeep::{
     Error, Result,
     client::{Agent, Connection, connect_with},
+    ssh::Hosts,
     tls::{Tls, Trust},
     ui::Ui,
 };
@@ -79,12 +80,6 @@ impl Access {
     pub async fn open(options: &Options, ui: &Ui) -> Result<Self> {
         let files = Files::read(options)?;
         let tls = files.tls(options)?;
-        let limits = Limits {
-            total: options.timeout + options.window.unwrap_or_default(),
-            request: options.timeout * REQUEST / 100,
-            window: options.window.unwrap_or(WINDOW),
-            always_window: options.window.is_some(),
-        };
         let mut handshakes = tls.as_ref().map(Handshakes::new).transpose()?;
         let mut options = options.clone();
         let mut connection: Option<Connection> = None;
@@ -109,6 +104,30 @@ impl Access {
             }
             Source::Endpoints(RefCell::new(endpoints))
         };
+        Ok(Self::with(source, handshakes, files.credentials(&options), options))
+    }
+
+    /// Uses the connections of the caller, and no certificates. With `hosts` and [`Options::ssh`], it reads the nodes.
+    pub fn over(options: Options, connection: Connection, hosts: Option<&Hosts>) -> Self {
+        let source = match hosts.zip(options.ssh.as_ref()) {
+            Some((hosts, ssh)) => Source::Ssh(Box::new(Nodes::over(
+                hosts.clone(),
+                Ok(connection),
+                ssh,
+                options.timeout,
+            ))),
+            None => Source::Kubernetes(Box::new(connection)),
+        };
+        Self::with(source, None, Credentials::default(), options)
+    }
+
+    fn with(source: Source, handshakes: Option<Handshakes>, credentials: Credentials, options: Options) -> Self {
+        let limits = Limits {
+            total: options.timeout + options.window.unwrap_or_default(),
+            request: options.timeout * REQUEST / 100,
+            window: options.window.unwrap_or(WINDOW),
+            always_window: options.window.is_some(),
+        };
         let collector = Collector {
             handshakes,
             limits,
@@ -117,17 +136,17 @@ impl Access {
             for_operation: false,
             avoids_status: false,
         };
-        Ok(Self {
+        Self {
             collector,
             source,
-            credentials: files.credentials(&options),
+            credentials,
             options,
-        })
+        }
     }
 
     /// Uses the SSH connections of the caller, so that the user types no password twice.
     #[must_use]
-    pub fn through(mut self, hosts: &upkeep::ssh::Hosts) -> Self {
+    pub fn through(mut self, hosts: &Hosts) -> Self {
         if let Source::Ssh(nodes) = &mut self.source {
             nodes.hosts = hosts.clone();
         }

@@ -63,18 +63,22 @@ impl Nodes {
             Err(error) if ssh.ssh_hosts.is_empty() => return Err(error),
             connection => connection.map_err(|error| error.to_string()),
         };
-        Ok(Self {
-            hosts: Hosts::new(ssh, ui)?,
+        Ok(Self::over(Hosts::new(ssh, ui)?, connection, ssh, options.timeout))
+    }
+
+    pub fn over(hosts: Hosts, connection: Result<Connection, String>, ssh: &SshArgs, limit: Duration) -> Self {
+        Self {
+            hosts,
             named: ssh.ssh_hosts.iter().cloned().collect(),
             connection,
-            limit: options.timeout,
+            limit,
             is_patient: Cell::new(false),
             silent: RefCell::default(),
             pruning: RefCell::default(),
             unlabelled: RefCell::default(),
             seen: RefCell::default(),
             machine_ids: RefCell::default(),
-        })
+        }
     }
 
     /// Reads the nodes, and queries all members through them.

@@ -1,6 +1,7 @@
 //! What the facts mean. Pure.
 
 pub mod advice;
+mod bearing;
 mod changes;
 mod checks;
 mod clusters;
@@ -18,6 +19,7 @@ mod verdict;
 
 use self::rows::Rows;
 pub use self::{
+    bearing::Bearing,
     changes::{Change, changes},
     checks::ROLE,
     finding::{Finding, Severity},

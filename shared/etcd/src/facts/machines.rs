@@ -131,6 +131,11 @@ impl Manifest {
 }
 
 impl Local {
+    /// The diagnosis of its node. `None`: it was not examined, for example because it has only etcd.
+    pub fn diagnosis(&self) -> Option<&upkeep_node::health::NodeDiagnosis> {
+        Some(&self.control_plane.health).filter(|health| **health != Default::default())
+    }
+
     /// The line of the log with which etcd has crashed.
     pub fn fatal_line(&self) -> Option<&String> {
         self.log

@@ -57,9 +57,11 @@ impl Access {
             return Ok(Facts::default());
         }
         let reader = Reader::new(self.api()?);
-        let (not_ready, pods, pools) = futures::join!(
+        // The checks of the nodes and the repairs need the other pods.
+        let needs_all: bool = self.hosts.is_some() || self.options.fix;
+        let (not_ready, mut pods, pools) = futures::join!(
             reader.list("nodes", "/api/v1/nodes", ListParams::default(), not_ready),
-            pods::read(&reader, cluster),
+            pods::read(&reader, cluster, needs_all),
             reader.list(
                 "ippools",
                 "/apis/crd.projectcalico.org/v1/ippools",
@@ -67,6 +69,10 @@ impl Access {
                 Some
             ),
         );
+        // Such a pool may be deleted when no pod uses it.
+        if !needs_all && pools.iter().any(|pool: &Value| pool["spec"]["disabled"] == true) {
+            pods = pods::read(&reader, cluster, true).await;
+        }
         let (services, configs) = futures::join!(services::read(&reader, &pods), configs::read(&reader, &pods));
         let mut gaps: BTreeMap<String, String> = reader.unread();
         gaps.retain(|what, _| !cluster.unread.contains_key(what));

@@ -50,7 +50,7 @@ pub struct Facts {
     /// What each node has of CNIs. Empty with `--no-ssh`.
     pub machines: Vec<Machine>,
     pub not_ready: BTreeMap<String, NotReady>,
-    /// Those that have not ended, and are not being deleted.
+    /// Those that have not ended, and are not being deleted. If no node is read, only those in the namespaces of the network.
     pub pods: Vec<Pod>,
     pub services: Vec<Service>,
     pub configs: Vec<ComponentConfig>,

@@ -1,7 +1,8 @@
 //! All pods, and which of them make up the pod network.
 
-use std::net::IpAddr;
+use std::{collections::BTreeSet, net::IpAddr};
 
+use futures::future::join_all;
 use k8s_openapi::{
     api::core::v1 as core,
     jiff::{SignedDuration, Timestamp},
@@ -11,6 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{facts::Cluster, gather::cluster::Reader};
 
+/// The namespaces of kube-proxy, DNS and Typha.
+const SYSTEM: [&str; 2] = ["kube-system", "calico-system"];
 /// A program with a wrong setting exits within this time.
 const JUST: SignedDuration = SignedDuration::from_secs(10);
 
@@ -93,11 +96,21 @@ impl Component {
     }
 }
 
-pub(crate) async fn read(reader: &Reader<'_>, cluster: &Cluster) -> Vec<Pod> {
-    let params = ListParams::default().fields("status.phase!=Failed,status.phase!=Succeeded");
-    reader
-        .list("pods", "/api/v1/pods", params, |found: core::Pod| pod(&found, cluster))
-        .await
+/// Unless `needs_all`, it reads only the namespaces in which a [`Component`] can be.
+pub(crate) async fn read(reader: &Reader<'_>, cluster: &Cluster, needs_all: bool) -> Vec<Pod> {
+    let of_agents = cluster.agents.iter().map(|agent| agent.namespace.as_str());
+    let namespaces = SYSTEM.into_iter().chain(of_agents);
+    let paths: BTreeSet<String> = match needs_all {
+        true => ["/api/v1/pods".to_owned()].into(),
+        false => namespaces
+            .map(|name| format!("/api/v1/namespaces/{name}/pods"))
+            .collect(),
+    };
+    let each = paths.iter().map(|path| {
+        let params = ListParams::default().fields("status.phase!=Failed,status.phase!=Succeeded");
+        reader.list("pods", path, params, |found: core::Pod| pod(&found, cluster))
+    });
+    join_all(each).await.concat()
 }
 
 fn pod(pod: &core::Pod, cluster: &Cluster) -> Option<Pod> {
@@ -157,7 +170,7 @@ fn component(pod: &core::Pod, cluster: &Cluster) -> Option<Component> {
     let app: Option<&String> = pod
         .labels()
         .get("k8s-app")
-        .filter(|_| ["kube-system", "calico-system"].contains(&namespace.as_str()));
+        .filter(|_| SYSTEM.contains(&namespace.as_str()));
     let mut services = [Component::Proxy, Component::Dns, Component::DnsCache, Component::Typha].into_iter();
     services
         .find(|one| app.is_some_and(|app| app == one.name()))

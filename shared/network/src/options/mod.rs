@@ -33,6 +33,8 @@ pub struct Options {
     pub probe: bool,
     pub probe_to: Option<Server>,
     pub fix: bool,
+    /// Whether a TokenReview may test the token of a CNI plugin. It stores nothing, but an audit log shows it as a write.
+    pub reviews_tokens: bool,
     /// Whether stdout has JSON or YAML, so that result lines go to stderr.
     pub prints_document: bool,
 }

@@ -8,7 +8,7 @@ use upkeep::{
 };
 
 use super::{
-    Fault, Link, Outlook, Reading, Repair, Swap,
+    Fault, Link, Outlook, Reading, Repair, Swap, Vitals,
     case::Case,
     causes::{self, Cause},
     chain::{self, State, Symptom},
@@ -58,6 +58,9 @@ pub struct View {
     pub other_servers: Vec<String>,
     /// For the same: whether `admin.conf` has to show its rights, because it is new.
     pub tests_admin: bool,
+    /// Whether [`NodeDiagnosis::vitals`] are read.
+    #[serde(default)]
+    pub reads_vitals: bool,
 }
 
 /// The state of a node.
@@ -83,6 +86,8 @@ pub struct NodeDiagnosis {
     pub pace: u32,
     /// The state of its API server. Only [`Depth::Proofs`] reads it.
     pub serving: Serving,
+    /// Empty unless [`View::reads_vitals`].
+    pub vitals: Vitals,
 }
 
 impl NodeDiagnosis {
@@ -154,6 +159,7 @@ impl NodeDiagnosis {
             serving: api_server,
             has_etcd: node.has(&ETCD.manifest()) || etcd.is_some() || node.has_embedded_etcd(),
             runs_etcd: node.process(ETCD).is_some(),
+            vitals: view.reads_vitals.then(|| Vitals::of(node)).unwrap_or_default(),
             notes: remarks.into_iter().chain(notes::unread_parts(node)).collect(),
         }
     }

@@ -30,6 +30,7 @@ mod system;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests;
+mod vitals;
 mod watch;
 
 pub use self::{
@@ -40,5 +41,6 @@ pub use self::{
     reading::Reading,
     repair::{Bootstrap, Repair},
     system::Swap,
+    vitals::{DiskUse, Expiry, Vitals},
     watch::Watch,
 };

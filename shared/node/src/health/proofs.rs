@@ -18,7 +18,7 @@ use super::{
 
 /// In seconds. A kubelet renews its Lease every 10, and a leader every 2. The rest is for clocks that differ.
 const FRESH: i64 = 60;
-const ADMIN: &str = "/etc/kubernetes/admin.conf";
+pub(super) const ADMIN: &str = "/etc/kubernetes/admin.conf";
 pub(super) const ENDPOINT: &str = "endpoint";
 
 type Proof = fn(&Reading, &View) -> Verdict;

@@ -124,6 +124,15 @@ pub fn classify<'a>(
     }
 }
 
+/// Why a budget blocks each drain, by its own status. `None`: it can allow an eviction, some of its pods are not Ready,
+/// or an operator can open it.
+pub fn blocks_each_drain(budget: k8s_openapi::api::policy::v1::PodDisruptionBudget) -> Option<String> {
+    let budget = Budget::from(budget);
+    let is_settled: bool = budget.observed && budget.expected > 0 && budget.current >= budget.expected;
+    let needs_all: bool = budget.desired >= budget.current;
+    (is_settled && needs_all && Operator::of_budget(&budget, None).is_none()).then(|| budget.needs_has())
+}
+
 /// `Never` only if no operator can change the budget.
 fn unless_managed(
     budget: &Budget,

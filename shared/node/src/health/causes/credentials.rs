@@ -13,7 +13,7 @@ use super::{Cause, names::inputs};
 use crate::health::{
     Reading, Repair,
     case::Case,
-    components::{CA, KUBECONFIG, KUBELET},
+    components::{CA, KUBECONFIG, KUBELET, NodeComponent},
     settings::last,
     steps::plugin,
 };
@@ -42,7 +42,7 @@ pub fn latest(pem: &[u8]) -> Option<Shown> {
 }
 
 impl Reading {
-    fn embedded(&self, kubeconfig: &str, key: &str) -> Option<Shown> {
+    pub(in crate::health) fn embedded(&self, kubeconfig: &str, key: &str) -> Option<Shown> {
         latest(
             &STANDARD
                 .decode(last(self.settings_in(&[kubeconfig.to_owned()]), key)?.value)
@@ -61,23 +61,36 @@ impl Reading {
     }
 }
 
-/// Those that the component reads, with their files.
-pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
-    let node: &Reading = case.node;
+/// Those that a component reads, with their files.
+pub fn certificates_of(node: &Reading, component: NodeComponent) -> Vec<(String, Shown)> {
     // A kubelet starts with any certificate for its own port.
-    let needed = inputs(node, case.component)
+    let needed = inputs(node, component)
         .into_iter()
-        .filter(|input| case.component.is_pod() || !input.setting.key.contains("tls"));
+        .filter(|input| component.is_pod() || !input.setting.key.contains("tls"));
     let files = needed
         .map(|input| input.path)
         .filter(|path| path.ends_with(".crt") || path.ends_with(".pem"));
-    let files = files.chain(node.in_data(Bundle::KUBELET_CERTIFICATE).filter(|_| !case.is_down()));
-    let named = files.filter_map(|path| latest(node.ask("certificates", &path)?.as_bytes()).map(|shown| (path, shown)));
-    let embedded = node.kubeconfig(case.component).and_then(|file| {
+    let embedded = node.kubeconfig(component).and_then(|file| {
         node.embedded(&file, "client-certificate-data")
             .map(|shown| (file, shown))
     });
-    named.chain(embedded).collect()
+    files.filter_map(|file| in_file(node, file)).chain(embedded).collect()
+}
+
+/// `None`: the file is unread, or contains no certificate.
+pub fn in_file(node: &Reading, file: String) -> Option<(String, Shown)> {
+    latest(node.ask("certificates", &file)?.as_bytes()).map(|shown| (file, shown))
+}
+
+/// The same for the component of a symptom. A bundle that runs also needs the certificate of its kubelet.
+pub fn certificates(case: &Case<'_>) -> Vec<(String, Shown)> {
+    let mut all: Vec<(String, Shown)> = certificates_of(case.node, case.component);
+    let of_bundle: Option<String> = case
+        .node
+        .in_data(Bundle::KUBELET_CERTIFICATE)
+        .filter(|_| !case.is_down());
+    all.extend(of_bundle.and_then(|file| in_file(case.node, file)));
+    all
 }
 
 pub fn expired(case: &Case<'_>) -> Option<Cause> {

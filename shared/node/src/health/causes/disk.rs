@@ -27,7 +27,7 @@ const FOLDERS: [&str; 4] = ["/var/lib/kubelet", "/var/lib/etcd", "/var/log/pods"
 const LEAST_BYTES: u64 = 4 << 20;
 const LEAST_INODES: u64 = 16;
 
-fn image_folders(node: &Reading) -> Vec<String> {
+pub fn image_folders(node: &Reading) -> Vec<String> {
     let settings = node
         .runtimes()
         .into_iter()
@@ -40,7 +40,7 @@ fn image_folders(node: &Reading) -> Vec<String> {
         .collect()
 }
 
-fn disks(node: &Reading) -> Vec<Disk<'_>> {
+pub fn disks(node: &Reading) -> Vec<Disk<'_>> {
     let moved: Option<String> = node.setting(KUBELET, "--root-dir").map(|setting| setting.value);
     let folders = image_folders(node)
         .into_iter()

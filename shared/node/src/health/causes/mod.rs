@@ -2,7 +2,7 @@
 
 mod bundle;
 pub mod cgroups;
-mod credentials;
+pub mod credentials;
 pub mod disk;
 mod documents;
 pub mod firewall;
