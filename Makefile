@@ -29,9 +29,9 @@ help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: cargo ## Show the plugins on a temporary control plane
-	@echo "Building kubectl evacuate and a control plane. On two cores, the first build"
+	@echo "Building two plugins and a control plane. On two cores, the first build"
 	@echo "takes about 9 minutes with micromamba or conda, and longer without."
-	@$(call beside,demo,$(program) kubectl-evacuate --bin demo)
+	@$(call beside,demo,$(program) kubectl-upkeep --bin kubectl-evacuate --bin demo)
 	@"$${CARGO_TARGET_DIR:-target}/debug/demo"
 
 # Only its last part, which changes this machine. Without a question: make demo-cni CONSENT=yes
@@ -82,7 +82,7 @@ unit: ## Run the tests that need no server
 	@$(CARGO) test --locked --workspace --lib --bins --quiet
 
 build: ## Build the plugins in target/release
-	@echo "Building the four plugins. On two cores, the first build takes about 13 minutes."
+	@echo "Building the five plugins. On two cores, the first build takes about 13 minutes."
 	$(CARGO) build --locked --release $(PACKAGES)
 
 lint: ## Check the format, lints and code documentation

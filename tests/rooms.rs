@@ -57,6 +57,7 @@ const ETCD: &[&[&str]] = &[
     &["act"],
 ];
 const ETCD_STATUS: &[&[&str]] = &[&["catalogue", "whatif"], &["render"], &["cli"], &["hosts"], &["run"]];
+const UPKEEP: &[&[&str]] = &[&["facts", "cli"], &["gather", "decide"], &["render"], &["run"]];
 
 /// Each crate, and the shared crates that its product code may use besides `upkeep`. None may use a plugin.
 const CRATES: &[(&str, &[&str])] = &[
@@ -70,6 +71,7 @@ const CRATES: &[(&str, &[&str])] = &[
     ("plugins/cni-purge", &["cni", "drain", "network"]),
     ("plugins/etcd-status", &["etcd", "node"]),
     ("plugins/finalize", &[]),
+    ("plugins/upkeep", &["cni", "drain", "etcd", "network", "node"]),
 ];
 
 /// `use` trees and paths that begin in this crate, as `crate::..`. `module` is the path of the file.
@@ -172,6 +174,7 @@ fn no_import_runs_up() {
     assert_eq!(breaches("../shared/cni", CNI), BTreeSet::new());
     assert_eq!(breaches("cni-purge", CNI_PURGE), BTreeSet::new());
     assert_eq!(breaches("etcd-status", ETCD_STATUS), BTreeSet::new());
+    assert_eq!(breaches("upkeep", UPKEEP), BTreeSet::new());
     assert_eq!(breaches("../shared/drain", DRAIN), BTreeSet::new());
     assert_eq!(breaches("../shared/network", NETWORK), BTreeSet::new());
     assert_eq!(breaches("../shared/etcd", ETCD), BTreeSet::new());
@@ -226,6 +229,7 @@ fn rooms_that_decide_read_no_clock() {
         "finalize/src/diagnose",
         "finalize/src/ladder",
         "finalize/src/scan",
+        "upkeep/src/decide",
         "../shared/cni/src/decide",
         "../shared/etcd/src/decide",
         "../shared/etcd/src/plan",

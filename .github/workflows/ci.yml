@@ -78,7 +78,7 @@ jobs:
       run:
         shell: bash
     env:
-      PACKAGES: -p upkeep -p upkeep-cni -p upkeep-drain -p upkeep-etcd -p upkeep-network -p upkeep-node -p kubectl-evacuate -p kubectl-finalize -p kubectl-cni-purge -p kubectl-etcd-status
+      PACKAGES: -p upkeep -p upkeep-cni -p upkeep-drain -p upkeep-etcd -p upkeep-network -p upkeep-node -p kubectl-evacuate -p kubectl-finalize -p kubectl-cni-purge -p kubectl-etcd-status -p kubectl-upkeep
       PROPTEST_RNG_SEED: "1"
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1

@@ -190,7 +190,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        plugin: [cni-purge, etcd-status, evacuate, finalize]
+        plugin: [cni-purge, etcd-status, evacuate, finalize, upkeep]
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:

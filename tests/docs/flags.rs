@@ -1,4 +1,4 @@
-//! The command lines of the four programs, compared with each other and with `docs/reference/common.md`.
+//! The command lines of the five programs, compared with each other and with `docs/reference/common.md`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -11,7 +11,7 @@ use testsupport::Ran;
 
 use crate::read;
 
-pub const PLUGINS: [&str; 4] = ["cni-purge", "etcd-status", "evacuate", "finalize"];
+pub const PLUGINS: [&str; 5] = ["cni-purge", "etcd-status", "evacuate", "finalize", "upkeep"];
 const CLUSTER: &str = "Cluster options";
 /// The sections whose flags have the same text everywhere.
 const IDENTICAL: [&str; 2] = ["SSH options", CLUSTER];
@@ -139,7 +139,11 @@ fn the_flags_of_kubectl_come_last() {
 
 /// The words and flags that have a page of help, each with what `-h` prints.
 pub fn command_pages(plugin: &str) -> Vec<(String, String)> {
-    let source: String = read(&format!("plugins/{plugin}/src/cli/pages.txt"));
+    let source: String = match plugin {
+        // It has only one command.
+        "upkeep" => String::new(),
+        _ => read(&format!("plugins/{plugin}/src/cli/pages.txt")),
+    };
     let names = source
         .lines()
         .filter_map(|line| line.strip_prefix("== "))

@@ -1,6 +1,8 @@
 //! All drills. Those that leave their cluster unusable come last.
 
-use crate::{etcd, guard, healthy, judge, k3s, locks, mutate, network, nodes, objects, site::Site, upgrade, vm};
+use crate::{
+    etcd, guard, healthy, judge, k3s, locks, mutate, network, nodes, objects, overview, site::Site, upgrade, vm,
+};
 
 /// The two arguments of `bed.sh run`.
 pub const CLUSTERS: [&str; 8] = [
@@ -32,6 +34,7 @@ pub static DRILLS: &[Drill] = &[
     drill("shutdown", ALL, nodes::reboot::shutdown),
     drill("reset", ALL, nodes::reset::worker),
     drill("deleted-node", ALL, nodes::reset::deleted_worker),
+    drill("overview", "single", overview::machines),
     drill("repair", "single", nodes::repair::by_itself),
     drill("repair-hints", "single", nodes::repair::by_hand),
     drill("lost-resolver", "single", nodes::errors::lost_resolver),
@@ -145,6 +148,7 @@ pub static DRILLS: &[Drill] = &[
     drill("vm-memory", "vm", vm::memory).needs("vm"),
     drill("vm-conntrack", "vm", vm::conntrack).needs("vm"),
     drill("vm-rejoin", "vm", vm::rejoin_after_power_cut).needs("vm"),
+    drill("overview-starting", "single k3s-single", overview::while_starting),
     drill("random", "three", etcd::random::two_faults),
     drill("mutate", "single k3s-single", mutate::seeds),
     drill("mutate-network", "single", mutate::network::seeds),

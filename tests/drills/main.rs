@@ -17,6 +17,7 @@ mod mutate;
 mod network;
 mod nodes;
 mod objects;
+mod overview;
 mod results;
 mod screen;
 mod site;
@@ -74,6 +75,7 @@ fn one(seat: &str, folder: &str, name: &str) -> Result<()> {
     (drill.run)(&site);
     site.last_judgement();
     site.keep_facts(name);
+    site.judge_upkeep();
     Ok(())
 }
 

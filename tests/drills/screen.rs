@@ -30,6 +30,7 @@ impl Site {
     }
 
     pub fn in_terminal(&self, line: &str) -> Ran {
+        self.upkeep_before(line);
         let mut script: Command = self.as_its_user(line, r#"exec script -qec "$LINE" /dev/null"#);
         script
             .env("LINE", format!("stty cols {COLUMNS} rows {ROWS}; kubectl {line}"))

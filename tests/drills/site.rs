@@ -9,13 +9,14 @@ use std::{
 use serde_json::Value;
 use testsupport::{DEFAULT_TIMEOUT, Kubeadm, Live, Ran, documented, killed_at_each_step, wait_for};
 
-use crate::judge::budget;
+use crate::{judge::budget, overview::Overviews};
 
 /// A file in the folder of a cluster that no other drill can use. It names what the cluster has lost.
 pub const SPENT: &str = "spent";
 
 /// The beginning of a command, its user, and the roles in `docs/rbac`. Other commands run as the administrator.
-const USERS: [(&str, &str, &str); 3] = [
+const USERS: [(&str, &str, &str); 4] = [
+    ("upkeep", "viewer", "upkeep etcd-status-look"),
     (
         "evacuate",
         "evacuator",
@@ -49,6 +50,7 @@ pub struct Site {
     pub is_old: bool,
     /// The backups, and what earlier runs have seen. It is empty at the beginning of each drill.
     pub state: tempfile::TempDir,
+    pub overviews: Overviews,
 }
 
 pub fn plugins() -> PathBuf {
@@ -65,6 +67,7 @@ impl Site {
             nodes: cluster.setting("HOSTS").split(' ').map(str::to_owned).collect(),
             is_old: cluster.setting("CLUSTER") == "old",
             state: tempfile::tempdir_in(cluster.dir()).unwrap(),
+            overviews: Overviews::default(),
             cluster,
         };
         if !site.cluster.dir().join("bin").exists() {
@@ -80,6 +83,8 @@ impl Site {
                 site.cluster.run_web();
             }
             site.remember();
+            // As a user does on a good day. It saves the addresses of the control plane.
+            site.upkeep("upkeep");
         }
         site
     }
@@ -138,6 +143,7 @@ impl Site {
     }
 
     pub fn run(&self, line: &str) -> Ran {
+        self.upkeep_before(line);
         let ran = Live::start(self.command(line)).finish();
         eprintln!("{}after {:.1?}", ran.text(), ran.took);
         ran

@@ -44,12 +44,9 @@ pub fn expired(site: &Site) {
     )
     .unwrap();
     site.broken("api");
-    let ran: Ran = site
-        .incident(
-            "etcd-status recover --sudo",
-            &format!("--yes --kubeconfig=old.conf {}", site.addresses()),
-        )
-        .expect(4);
+    let values: String = format!("--yes --kubeconfig=old.conf {}", site.addresses());
+    let repair = || site.incident("etcd-status recover --sudo", &values);
+    let ran: Ran = site.upkeep_first("expired", "etcd-status recover", repair).expect(4);
     site.works_at_once();
     let again = || site.etcd(&format!("recover --yes --kubeconfig=old.conf {}", site.addresses()));
     for ran in [&ran, &again().expect(4)] {
@@ -112,7 +109,10 @@ pub fn after_a_boot(site: &Site) {
             .stdout
             .contains("because swap is on")
     });
-    let refused: Ran = site.in_terminal("get nodes").expect(1);
+    let refused = site.upkeep_first("because swap is on", "etcd-status recover", || {
+        site.in_terminal("get nodes")
+    });
+    let refused: Ran = refused.expect(1);
     let repaired: Ran = site.in_terminal("etcd-status recover --sudo --yes").expect(0);
     site.works_at_once();
     site.record(
@@ -140,7 +140,10 @@ pub fn after_a_boot(site: &Site) {
 pub fn wrong_settings(site: &Site) {
     site.sh("cp1", &format!("echo 'maxPods: many' >>/var/lib/kubelet/config.yaml; sed -i 's/- kube-scheduler$/&\\n    - --typo/' {MANIFESTS}/kube-scheduler.yaml; {RESTART}"));
     site.broken("api");
-    let ran: Ran = site.etcd("recover --yes --step-timeout=25s").expect(4);
+    let repair = || site.etcd("recover --yes --step-timeout=25s");
+    let ran: Ran = site
+        .upkeep_first("kubelet does not start", "etcd-status recover", repair)
+        .expect(4);
     ran.says("kubelet does not start")
         .says("maxPods")
         .says("do not restore")

@@ -18,7 +18,8 @@ fn shows_first(site: &Site, cause: &str) {
 #[track_caller]
 fn explains(site: &Site, cause: &str) -> Ran {
     shows_first(site, cause);
-    let ran: Ran = site.etcd("recover --yes").expect(4);
+    let repair = || site.etcd("recover --yes");
+    let ran: Ran = site.upkeep_first(cause, "etcd-status recover", repair).expect(4);
     ran.says(cause).says_nothing_of("Steps:");
     ran
 }

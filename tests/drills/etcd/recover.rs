@@ -17,6 +17,12 @@ pub fn recover(site: &Site) -> Ran {
     ran
 }
 
+/// The same, after `kubectl upkeep` has named the cause.
+#[track_caller]
+pub fn recover_from(site: &Site, cause: &str) -> Ran {
+    site.upkeep_first(cause, "etcd-status recover", || recover(site))
+}
+
 /// On one node, then on two, then on all.
 pub fn moved_manifests(site: &Site) {
     let nodes: Vec<&str> = site.control_plane();
@@ -24,7 +30,8 @@ pub fn moved_manifests(site: &Site) {
         site.mark();
         site.move_aside(&nodes[..count]);
         site.broken("etcd");
-        assert_eq!(recover(site).stdout.matches("manifests moved back").count(), count);
+        let ran: Ran = recover_from(site, "manifest");
+        assert_eq!(ran.stdout.matches("manifests moved back").count(), count);
         assert_eq!(site.sh(nodes[count - 1], &format!("ls {MANIFESTS}")).lines().count(), 4);
     }
 }
@@ -34,14 +41,14 @@ pub fn copied_certificates(site: &Site) {
     site.copy_certificates("etcd/peer.* etcd/server.*", "etcd");
     site.status_until(verdict("AT RISK"));
     site.broken("etcd");
-    recover(site).says(" issued");
+    recover_from(site, "certificate").says(" issued");
 }
 
 pub fn copied_pki(site: &Site) {
     site.copy_certificates(".", "etcd|kube-apiserver");
     site.status_until(verdict("AT RISK"));
     site.broken("api");
-    recover(site);
+    recover_from(site, "certificate");
     site.try_sh(
         "cp3",
         "openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -ext subjectAltName",

@@ -160,7 +160,9 @@ pub fn as_installed(site: &Site) {
 fn false_alarms(site: &Site, difference: &Difference) -> Vec<String> {
     let before: Vec<String> = site.state();
     let nodes: &str = difference.nodes;
-    let lines: [&str; 8] = [
+    let lines: [&str; 10] = [
+        "upkeep",
+        "upkeep --sudo",
         STATUS,
         "etcd-status --sudo",
         "etcd-status recover --sudo --yes",

@@ -16,7 +16,7 @@ fn repair(site: &Site) -> Ran {
 
 pub fn repairs(site: &Site) {
     site.sh("w1", "systemctl disable --now k3s-agent");
-    repair(site)
+    site.upkeep_first("k3s-agent is stopped", "evacuate node/w1 --repair", || repair(site))
         .expect(0)
         .says("k3s-agent started")
         .says("k3s-agent enabled")
@@ -58,7 +58,9 @@ pub fn settings(site: &Site) {
     ] {
         site.may_change("node-password");
         site.break_k3s("w1", &fault);
-        let ran: Ran = repair(site).expect(4);
+        let ran: Ran = site
+            .upkeep_first(cause, "evacuate node/w1 --repair", || repair(site))
+            .expect(4);
         site.follow(step_for(ran.says(place), cause));
         until("the agent", || {
             site.try_sh("w1", "systemctl is-active k3s-agent").code == Some(0)

@@ -29,7 +29,10 @@ pub fn stopped(site: &Site) {
         .says("LOST")
         .says("k3s is stopped")
         .says_nothing_of("0 of 0");
-    recover(site).expect(0).says("k3s started").says("k3s enabled");
+    site.upkeep_first("k3s is stopped", "etcd-status recover", || recover(site))
+        .expect(0)
+        .says("k3s started")
+        .says("k3s enabled");
     site.works_at_once();
 
     if let [_, second, _] = servers[..] {
@@ -68,11 +71,14 @@ pub fn wrong_settings(site: &Site) {
         ("flannel-iface: ens9", "has no interface ens9", "flannel-iface: ens9"),
     ] {
         site.break_k3s(last, &format!("printf '{lines}\\n' >>{CONFIG}"));
-        let ran: Ran = recover(site).expect(4);
-        site.run("etcd-status --sudo")
-            .expect(1)
-            .says(place)
-            .says_nothing_of("systemctl start");
+        let ran: Ran = site
+            .upkeep_first(cause, "etcd-status recover", || recover(site))
+            .expect(4);
+        // The status does not wait, and a try that has just begun has not logged its error yet.
+        until(place, || {
+            let status: Ran = site.run("etcd-status --sudo").expect(1);
+            status.says_nothing_of("systemctl start").stdout.contains(place)
+        });
         site.follow(step_for(ran.says(place), cause));
         recover(site).expect(0);
     }

@@ -22,7 +22,13 @@ impl Site {
     /// The first finding of `doctor` has to contain `cause`. Returns its hint.
     #[track_caller]
     pub fn cause(&self, flags: &str, cause: &str) -> String {
-        let ran: Ran = self.purge(&format!("doctor {flags}")).expect(1);
+        let doctor = || self.purge(&format!("doctor {flags}"));
+        // upkeep sends no packets.
+        let ran: Ran = match flags {
+            "" => self.upkeep_first(cause, "cni-purge doctor", doctor),
+            _ => doctor(),
+        };
+        let ran: Ran = ran.expect(1);
         let (first, rest) = ran.stdout.split_once("hint: ").unwrap();
         assert!(first.contains(cause), "{cause:?} is not first");
         rest.lines().next().unwrap().to_owned()

@@ -30,7 +30,8 @@ pub fn dead(site: &Site) {
     site.cluster.host("w1").power_off();
     site.wait_silent("w1");
     site.broken("nodes");
-    site.evacuate("w1 --reset --yes")
+    let reset = || site.evacuate("w1 --reset --yes");
+    site.upkeep_first("node w1: the kubelet has stopped reporting", "evacuate node/w1", reset)
         .expect(1)
         .says("re-run with --powered-off");
     site.incident("evacuate NODE --powered-off --delete", "w1 --yes")

@@ -33,7 +33,8 @@ pub fn with_restart(site: &Site, fault: &str) {
 /// The first line that is not one of a wait has the cause.
 #[track_caller]
 pub fn explains(site: &Site, cause: &str) -> Ran {
-    let ran: Ran = site.evacuate("w1 --repair --yes").expect(4);
+    let repair = || site.evacuate("w1 --repair --yes");
+    let ran: Ran = site.upkeep_first(cause, "evacuate node/w1 --repair", repair).expect(4);
     let first: Option<&str> = ran.stderr.lines().find(|line| !line.starts_with("waiting"));
     assert!(first.unwrap().contains(cause), "{cause}");
     assert_eq!(ran.stdout, "");
@@ -60,7 +61,10 @@ pub fn by_itself(site: &Site) {
         .says("is stopped");
     site.evacuate("w1 --repair").expect(3).says("--yes");
     site.broken("services");
-    repair(site).expect(0).says("kubelet enabled").says("kubelet started");
+    site.upkeep_first("is stopped", "evacuate node/w1 --repair", || repair(site))
+        .expect(0)
+        .says("kubelet enabled")
+        .says("kubelet started");
 
     with_restart(site, SWAP);
     repair(site)

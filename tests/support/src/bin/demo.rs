@@ -1,4 +1,4 @@
-//! Shows the plugins on a temporary control plane: a dry run, an evacuation with a budget, a budget that blocks, a
+//! Shows the plugins on a temporary control plane: an overview, a dry run, an evacuation with a budget, a budget that blocks, a
 //! surge, restored nodes, a machine without power; a namespace that is stuck for two reasons; an etcd that loses its
 //! quorum with the next failure; the removal of Calico.
 // The output is for people.
@@ -28,8 +28,11 @@ fn main() -> Result<()> {
     if std::env::args().nth(1).is_some_and(|part| part == "cni") {
         return cni(&plugins);
     }
-    if !plugins.join("kubectl-evacuate").exists() {
-        bail!("kubectl-evacuate is not built: run 'make demo'");
+    if !["kubectl-upkeep", "kubectl-evacuate"]
+        .iter()
+        .all(|name| plugins.join(name).exists())
+    {
+        bail!("the plugins are not built: run 'make demo'");
     }
     println!("Starting etcd, kube-apiserver, kube-controller-manager, kube-scheduler and three simulated nodes ...");
     let cluster = Cluster::try_start(Options::default())?;
@@ -44,6 +47,8 @@ fn main() -> Result<()> {
     // It is stuck only after some seconds, so this comes first.
     cluster.strand_namespace();
 
+    say("Is the cluster all right? This only reads.");
+    stage.kubectl("upkeep")?;
     say("node-1 runs six web pods (their budget keeps 4 available), a slow importer and a DaemonSet pod.");
     stage.kubectl("get pods -n shop -o wide --sort-by=.spec.nodeName")?;
     say("Show what an evacuation would do. This changes nothing.");
@@ -69,7 +74,9 @@ fn main() -> Result<()> {
     ns.statefulset("store", 1, &Shape::new().prefers("node-1"));
     ns.wait_pods_ready(12);
     cluster.kill_node("node-1");
-    say("The machine of node-1 loses power. Its pods may still run, so evacuate needs a confirmation.");
+    say("The machine of node-1 loses power. upkeep names the cause, and marks its effects.");
+    stage.kubectl("upkeep")?;
+    say("Its pods may still run, so evacuate needs a confirmation.");
     stage.kubectl("evacuate node-1")?;
     say("Confirm that it is powered off. The node is deleted after the pod garbage collector has run.");
     stage.kubectl("evacuate --powered-off --delete --yes node-1")?;

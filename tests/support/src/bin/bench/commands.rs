@@ -7,8 +7,9 @@ use testsupport::Cluster;
 use super::round::until_exit;
 
 /// `NODE` has ordinary workloads, `TEAM` is one of their namespaces, and `CROWD` has all other pods.
-const COMMANDS: [&str; 10] = [
+const COMMANDS: [&str; 11] = [
     "kubectl get nodes,pods -A",
+    "upkeep --timeout=2m",
     "evacuate NODE --dry-run=client",
     "evacuate NODE --dry-run=server",
     "evacuate NODE --uncordon",

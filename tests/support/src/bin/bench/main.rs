@@ -1,5 +1,6 @@
 //! Compares, in one run:
 //!
+//! * `kubectl upkeep` with `kubectl get nodes,pods -A`
 //! * `kubectl evacuate` with `kubectl drain` and a raw parallel eviction loop
 //! * `kubectl finalize` with `kubectl get` of everything and a raw parallel loop over the same lists
 //! * `kubectl etcd-status` with etcdctl, and its command `hosts` with `ssh` in a shell loop
@@ -24,6 +25,7 @@ mod floor;
 mod hosts;
 mod known;
 mod large;
+mod overview;
 mod plans;
 mod probe;
 mod reboot;
@@ -49,8 +51,9 @@ const KWOK_PARALLELISM: u32 = 32;
 /// The number of measurements of our tool and the loop, without `UPKEEP_TIMES`.
 const TIMES: usize = 3;
 /// The scenarios that do not use the cluster of the others.
-const SEPARATE: [&str; 12] = [
-    "rules", "probe", "reboot", "recover", "repair", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck", "plans",
+const SEPARATE: [&str; 13] = [
+    "overview", "rules", "probe", "reboot", "recover", "repair", "cni", "defrag", "snapshot", "etcd", "hosts", "stuck",
+    "plans",
 ];
 
 fn main() {
@@ -120,6 +123,10 @@ fn main() {
     }
     if wanted("stuck") {
         stuck::stuck(&finalize, before(&finalize).as_deref());
+        println!();
+    }
+    if wanted("overview") {
+        overview::overview();
         println!();
     }
     if wanted("plans") {

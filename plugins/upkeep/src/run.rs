@@ -1,0 +1,47 @@
+//! Gathers, decides, and prints.
+
+use std::time::Instant;
+
+use upkeep::{Exit, Result, client::log_to_stderr, output::Format, ui::Ui};
+
+use crate::{
+    cli::Cli,
+    decide::{Overview, decide},
+    facts::Facts,
+    gather::{Options, gather},
+    render::{document, report, screen::Screen},
+};
+
+/// # Errors
+/// An invalid kubeconfig, no `ssh`, or a report that cannot be written.
+pub async fn run(cli: &Cli, ui: &Ui) -> Result<Exit> {
+    log_to_stderr(cli.kube.verbosity, ui);
+    cli.report.as_deref().map_or(Ok(()), report::check_target)?;
+    if cli.kube.namespace.is_some() {
+        ui.warning("--namespace is ignored, because upkeep checks the whole cluster");
+    }
+    let options = Options {
+        kube: &cli.kube,
+        ssh: Some(&cli.ssh).filter(|ssh| ssh.is_wanted()),
+        timeout: cli.timeout,
+    };
+    let began = Instant::now();
+    let facts: Facts = Box::pin(gather(options, ui)).await?;
+    let overview: Overview = decide(&facts);
+    // A full disk must not hide the result.
+    let written = cli.report.as_deref().map(|file| report::write(file, &facts, &overview));
+    match cli.output.unwrap_or_default() {
+        format if format.is_document() => document::print(ui, format, &facts, &overview)?,
+        format => Screen {
+            ui,
+            overview: &overview,
+            cluster: &facts.name,
+            took: began.elapsed(),
+            report: cli.report.as_deref().filter(|_| matches!(written, Some(Ok(())))),
+            is_wide: format == Format::Wide,
+        }
+        .print(),
+    }
+    written.transpose()?;
+    Ok(overview.exit())
+}
