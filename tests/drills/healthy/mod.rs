@@ -174,7 +174,12 @@ fn false_alarms(site: &Site, difference: &Difference) -> Vec<String> {
     ];
     let mut alarms: Vec<String> = Vec::new();
     for line in lines {
-        let ran: Ran = site.run(line);
+        let mut ran: Ran = site.run(line);
+        // upkeep stops at its time limit, which a very slow node exceeds. Its last line then waits longer.
+        let last: String = ran.stdout.lines().last().unwrap_or_default().trim().to_owned();
+        if ran.code == Some(4) && last.starts_with("kubectl upkeep --sudo --timeout=") {
+            ran = site.paste(&last);
+        }
         let alarm: Option<String> =
             finding(&ran).or((ran.code != Some(0)).then(|| format!("exit code {:?}", ran.code)));
         if let Some(alarm) = alarm.filter(|_| !difference.hides.explains(line, &ran)) {

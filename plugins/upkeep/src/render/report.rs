@@ -107,16 +107,17 @@ fn names(facts: &Facts, overview: &Overview) -> Vec<(String, &'static str)> {
         .map(|node| node.name_any());
     let nodes = nodes.chain(facts.machines.iter().flatten().map(|machine| machine.node.clone()));
     let findings = overview.causes.iter().chain(&overview.effects);
-    let subjects = findings.flat_map(|problem| &problem.finding.subjects);
-    let errors = facts
-        .network
-        .iter()
-        .flat_map(|network| &network.facts.cluster.pod_errors);
+    let subjects = findings.clone().flat_map(|problem| &problem.finding.subjects);
+    // The evidence about a node can also contain `NAMESPACE/NAME` of its pods and Services.
+    let pods = objects.flat_map(|objects| &objects.pods);
+    let known: BTreeSet<&str> = pods.filter_map(|pod| pod.object.namespace.as_deref()).collect();
+    let words = findings.flat_map(|problem| problem.finding.evidence.split([' ', ',', '(', ')', ':']));
+    let named = words.filter_map(|word| word.split_once('/').filter(|(namespace, _)| known.contains(namespace)));
     let namespaces = subjects.clone().filter_map(|subject| subject.namespace.clone());
-    let namespaces = namespaces.chain(errors.clone().map(|error| error.namespace.clone()));
+    let namespaces = namespaces.chain(named.clone().map(|(namespace, _)| namespace.to_owned()));
     let others = subjects
         .map(|subject| subject.name.clone())
-        .chain(errors.map(|error| error.pod.clone()));
+        .chain(named.map(|(_, name)| name.to_owned()));
     let host: Option<String> = facts
         .server
         .parse::<http::Uri>()
