@@ -18,7 +18,7 @@ concurrency:
 env:
   CARGO_TERM_COLOR: always
   # One version, so that a new one with new lints does not turn everything red.
-  RUST: 1.95.0
+  RUST: 1.100.1
 
 jobs:
   lint:
@@ -57,7 +57,7 @@ jobs:
       - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       # The servers are kept by what goes into them; a changed one builds alone.
       - uses: actions/cache@668228422ae6a00e4ad889ee87cd7109ec5666a7 # v5.0.4
@@ -100,16 +100,6 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y musl-tools gcc-aarch64-linux-gnu gcc-mingw-w64-x86-64 qemu-user
       - run: make dist
 
-  msrv:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
-        with:
-          persist-credentials: false
-      - run: rustup toolchain install 1.89.0 --profile minimal
-      - run: cargo +1.89.0 check --locked --workspace --all-targets
-
   deny:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
@@ -119,4 +109,4 @@ jobs:
           persist-credentials: false
       - uses: EmbarkStudios/cargo-deny-action@76cd80eb775d7bbbd2d80292136d74d39e1b4918 # v2.0.14
         with:
-          rust-version: "1.89.0"
+          rust-version: "1.100.1"

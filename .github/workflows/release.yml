@@ -9,7 +9,7 @@ permissions:
 
 env:
   CARGO_TERM_COLOR: always
-  RUST: 1.95.0
+  RUST: 1.100.1
 
 jobs:
   test:
@@ -33,7 +33,7 @@ jobs:
       - run: rustup toolchain install "$RUST" --profile minimal --component rustfmt,clippy && rustup default "$RUST"
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - run: make lint
       - run: make test-all
@@ -53,6 +53,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - run: apt-get update && apt-get install -y musl-tools gcc-aarch64-linux-gnu gcc-mingw-w64-x86-64 qemu-user
       - run: cargo run --locked -p release -- dist --platform linux/amd64 --platform linux/arm64 --platform windows/amd64
       - name: Are these the archives that the committed manifests speak of?
@@ -100,7 +101,7 @@ jobs:
       - run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:

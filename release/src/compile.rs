@@ -61,7 +61,7 @@ pub fn compile(workspace: &Workspace, commit: &Commit, platform: &Platform) -> R
         c_flags.push("'");
     }
     if platform.os == "linux" {
-        // Makes the relocations a hundred times smaller. musl supports it since 1.2.4 (Rust 1.93).
+        // Makes the relocations a hundred times smaller.
         flags.push("-Clink-arg=--pack-dyn-relocs=relr".into());
     }
     if platform.os == "windows" {

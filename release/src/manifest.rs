@@ -1,7 +1,7 @@
 //! The manifests for Krew, all from one template (`release/krew.yaml.j2`).
 
 use anyhow::{Context as _, Result};
-use minijinja::{Environment, context};
+use minijinja::{Environment, context, syntax::SyntaxConfig, value::Serde};
 use serde::Serialize;
 
 use crate::{
@@ -80,17 +80,21 @@ pub fn manifest(workspace: &Workspace, plugin: &Plugin, place: Place) -> Result<
         Place::Bot => "{{ .TagName }}".to_owned(),
     };
     let mut environment = Environment::new();
-    environment.set_keep_trailing_newline(true);
-    environment.set_trim_blocks(true);
+    environment.set_syntax(
+        SyntaxConfig::builder()
+            .keep_trailing_newline(true)
+            .trim_blocks(true)
+            .build()?,
+    );
     environment.add_template("krew", TEMPLATE)?;
     let values = context! {
-        name => plugin.krew.name,
+        name => &plugin.krew.name,
         version,
-        homepage => workspace.repository,
-        short_description => plugin.krew.short_description,
+        homepage => &workspace.repository,
+        short_description => &plugin.krew.short_description,
         description => plugin.krew.description.trim(),
         caveats => plugin.krew.caveats.trim(),
-        platforms,
+        platforms => Serde(platforms),
     };
     environment
         .get_template("krew")?

@@ -38,8 +38,8 @@ impl Signals {
             interrupt: signal(SignalKind::interrupt()).ok(),
             term: signal(SignalKind::terminate()).ok(),
             // nohup ignores SIGHUP, and so must its child.
-            hangup: Some(SignalKind::hangup())
-                .filter(|_| !hangup_is_ignored())
+            hangup: (!hangup_is_ignored())
+                .then(SignalKind::hangup)
                 .and_then(|kind| signal(kind).ok()),
             last: None,
         }

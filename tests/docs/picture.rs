@@ -14,7 +14,7 @@ const ROWS: u16 = 50;
 /// Each command has to end with its exit code.
 pub fn take(cluster: &Cluster, path: &OsStr, commands: &[(&str, i32)]) -> String {
     // It applies the redraws of the progress lines.
-    let mut terminal = vt100::Parser::new(ROWS, COLUMNS, 0);
+    let mut terminal = vt100::Parser::new(ROWS.try_into().unwrap(), COLUMNS.try_into().unwrap(), 0);
     for (line, code) in commands {
         let mut script = Command::new("script");
         script
@@ -33,6 +33,6 @@ pub fn take(cluster: &Cluster, path: &OsStr, commands: &[(&str, i32)]) -> String
     let rows = screen
         .rows_formatted(0, COLUMNS)
         .take(usize::from(screen.cursor_position().0) - 1);
-    let rows: Vec<String> = rows.map(|row| String::from_utf8(row).unwrap()).collect();
+    let rows: Vec<String> = rows.collect();
     anstyle_svg::Term::new().render_svg(&rows.join("\x1b[0m\n"))
 }

@@ -37,7 +37,7 @@ impl Site {
             .env("TERM", "xterm");
         let ran: Ran = Live::start(script).finish();
         // It applies the redraws of the progress lines.
-        let mut terminal = vt100::Parser::new(ROWS, COLUMNS, 0);
+        let mut terminal = vt100::Parser::new(ROWS.try_into().unwrap(), COLUMNS.try_into().unwrap(), 0);
         terminal.process(ran.stdout.as_bytes());
         let screen: String = terminal.screen().contents();
         let screen: String = Vec::from_iter(screen.trim_end().lines().map(str::trim_end)).join("\n");

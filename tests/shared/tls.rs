@@ -35,7 +35,7 @@ impl Server {
     fn with_versions(chain: Vec<Vec<u8>>, key: &Key, versions: &[&'static rustls::SupportedProtocolVersion]) -> Self {
         let chain = chain.into_iter().map(CertificateDer::from).collect();
         let identity = CertifiedKey::new(chain, key.rustls());
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let provider = Arc::new(upkeep::tls::provider());
         let config = ServerConfig::builder_with_provider(provider)
             .with_protocol_versions(versions)
             .unwrap()

@@ -179,7 +179,7 @@ link() { ln -sfnr "$1" "$bin/$2"; }
 
 need_go() {
 	command -v go >/dev/null || die "cannot build the servers: Go is not installed" \
-		"install Go 1.21 or later, which downloads the version that go.mod needs: https://go.dev/dl/" \
+		"install Go 1.27 or later: https://go.dev/dl/" \
 		"or set KUBEBUILDER_ASSETS to a folder with etcd 3.6, Kubernetes 1.36 and kwok 0.8"
 }
 

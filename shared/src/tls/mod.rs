@@ -64,7 +64,7 @@ impl Tls {
     /// The CAs of the system cannot be read.
     pub fn client_config(&self, only_1_2: bool) -> Result<ClientConfig> {
         let verifier = self.trust.verifier()?;
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let provider = Arc::new(provider());
         let builder = ClientConfig::builder_with_provider(provider);
         let builder = match only_1_2 {
             true => builder.with_protocol_versions(&[&rustls::version::TLS12]),
@@ -79,6 +79,15 @@ impl Tls {
             None => builder.with_no_client_auth(),
         })
     }
+}
+
+/// The cryptography of all connections.
+#[expect(
+    deprecated,
+    reason = "ring has no post-quantum key exchange, but is small and easy to cross-compile"
+)]
+pub fn provider() -> rustls::crypto::CryptoProvider {
+    rustls::crypto::ring::default_provider()
 }
 
 /// A client certificate and its key, from PEM.

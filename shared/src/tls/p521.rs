@@ -19,7 +19,7 @@ use sha2::{Digest as _, Sha256, Sha384, Sha512};
 /// The algorithms of *ring*, and those of P-521. A CA can sign with any hash, but a handshake uses SHA-512.
 pub(super) static ALGORITHMS: LazyLock<WebPkiSupportedAlgorithms> = LazyLock::new(|| {
     const OWN: &[&dyn SignatureVerificationAlgorithm] = &[&WithHash::Sha512, &WithHash::Sha384, &WithHash::Sha256];
-    let ring = rustls::crypto::ring::default_provider().signature_verification_algorithms;
+    let ring = super::provider().signature_verification_algorithms;
     let handshake = (SignatureScheme::ECDSA_NISTP521_SHA512, &OWN[..1]);
     WebPkiSupportedAlgorithms {
         all: [ring.all, OWN].concat().leak(),

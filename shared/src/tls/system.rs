@@ -9,7 +9,7 @@ use crate::error::{Error, Result};
 /// macOS and Windows verify certificates themselves, as in Go.
 #[cfg(any(target_os = "macos", windows))]
 pub(super) fn verifier() -> Result<Arc<dyn ServerCertVerifier>> {
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let provider = Arc::new(super::provider());
     let verifier = rustls_platform_verifier::Verifier::new(provider);
     verifier
         .map(|verifier| Arc::new(verifier) as Arc<dyn ServerCertVerifier>)

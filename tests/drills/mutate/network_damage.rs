@@ -84,7 +84,7 @@ impl Damage {
         match step {
             Step::Run(line) => drop(site.sh(self.node, line)),
             Step::Admin(line) => drop(site.admin(line)),
-            Step::Restart(app) => site.restart_pods(app, Some(self.node).filter(|_| *app != "kube-dns")),
+            Step::Restart(app) => site.restart_pods(app, (*app != "kube-dns").then_some(self.node)),
         }
     }
 }

@@ -1,6 +1,6 @@
 module testbed/s3
 
-go 1.26.0
+go 1.27.0
 
 require github.com/johannesboyne/gofakes3 v1.2.0
 

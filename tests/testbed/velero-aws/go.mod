@@ -1,6 +1,6 @@
 module testbed/velero-aws
 
-go 1.26.0
+go 1.27.0
 
 require github.com/vmware-tanzu/velero-plugin-for-aws v1.14.3
 

@@ -22,6 +22,9 @@ const RESOURCES: [&str; 5] = [
     "customresourcedefinitions",
 ];
 
+/// Whether the objects are other than namespaces, which come first; their cause; and their finalizers.
+type Group<'a> = (bool, Option<Cause>, &'a [String]);
+
 pub fn check(draft: &mut Draft<'_>) {
     let Some(objects) = draft.objects(Area::Deletions, &RESOURCES) else {
         return;
@@ -47,7 +50,7 @@ pub fn check(draft: &mut Draft<'_>) {
         .filter_map(|one| one.object.namespace.as_deref().zip(of_node(one)))
         .collect();
 
-    let mut groups: BTreeMap<(bool, Option<Cause>, &[String]), Vec<&Deletion>> = BTreeMap::new();
+    let mut groups: BTreeMap<Group<'_>, Vec<&Deletion>> = BTreeMap::new();
     for one in stuck {
         let (name, namespace): (&str, Option<&str>) = (&one.object.name, one.object.namespace.as_deref());
         let cause: Option<Cause> = match is_namespace(one) {

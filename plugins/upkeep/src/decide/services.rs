@@ -13,8 +13,13 @@ use upkeep::{
 use super::{Area, Draft, NAMED};
 use crate::facts::{Labels, Objects, Pod, Service};
 
+/// A namespace, a key and a value.
+type Label<'a> = (Option<&'a str>, &'a str, &'a str);
+/// Objects, each with what is wrong with it.
+type Faulty<'a> = Vec<(&'a ObjRef, String)>;
+
 /// Finds what a selector matches, without a look at all the rest of its namespace.
-struct Index<'a, T>(BTreeMap<(Option<&'a str>, &'a str, &'a str), Vec<(&'a Labels, &'a T)>>);
+struct Index<'a, T>(BTreeMap<Label<'a>, Vec<(&'a Labels, &'a T)>>);
 
 impl<'a, T> Index<'a, T> {
     fn of(all: &'a [T], parts: impl Fn(&'a T) -> (&'a ObjRef, &'a Labels)) -> Self {
@@ -73,7 +78,7 @@ pub fn check(draft: &mut Draft<'_>) {
 fn services(draft: &mut Draft<'_>, objects: &Objects) {
     let pods = Index::of(&objects.pods, |pod| (&pod.object, &pod.labels));
     let workloads = Index::of(&objects.workloads, |workload| (&workload.object, &workload.labels));
-    let (mut selectors, mut ports): (Vec<(&ObjRef, String)>, Vec<(&ObjRef, String)>) = (Vec::new(), Vec::new());
+    let (mut selectors, mut ports): (Faulty<'_>, Faulty<'_>) = (Vec::new(), Vec::new());
     for service in &objects.services {
         let selected: Vec<&Pod> = pods.selected(service);
         // A workload can be scaled to zero, or has its own problem.
@@ -128,7 +133,7 @@ fn wrong_port(service: &Service, pods: &[&Pod]) -> Option<String> {
 }
 
 /// One finding for all objects. The first one is the example.
-fn add(draft: &mut Draft<'_>, id: &'static str, text: &str, all: Vec<(&ObjRef, String)>, purpose: &str) {
+fn add(draft: &mut Draft<'_>, id: &'static str, text: &str, all: Faulty<'_>, purpose: &str) {
     let Some((first, why)) = all.first() else { return };
     let short = |object: &ObjRef| format!("{}/{}", object.namespace.as_deref().unwrap_or_default(), object.name);
     let edit: String = command_on(

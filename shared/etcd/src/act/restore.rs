@@ -116,7 +116,7 @@ impl Runner<'_> {
 fn has_ca(file: &str, cluster: &Cluster) -> Option<bool> {
     let ca = cluster.nodes.iter().find_map(|node| node.local.certificate(CA))?;
     // The last full line of its PEM, which is a part of the signature.
-    let line: String = STANDARD.encode(ca.der.chunks_exact(48).next_back()?);
+    let line: String = STANDARD.encode(ca.der.as_chunks::<48>().0.last()?);
     let (file, mut window) = (File::open(file).ok()?, Vec::<u8>::new());
     while (&file).take(1 << 20).read_to_end(&mut window).ok()? > 0 {
         if memchr::memmem::find(&window, line.as_bytes()).is_some() {

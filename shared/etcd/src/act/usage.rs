@@ -44,7 +44,7 @@ pub(super) async fn read(observation: &Observation, ui: &Ui) -> Result<Usage> {
         page.keys.retain(|(key, _)| *key > last);
         let mut bytes: u64 = 1;
         for (key, size) in &page.keys {
-            let name = Some(Resource::name_of(&String::from_utf8_lossy(key))).filter(|_| sums.len() < MOST_RESOURCES);
+            let name = (sums.len() < MOST_RESOURCES).then(|| Resource::name_of(&String::from_utf8_lossy(key)));
             let sum = sums
                 .entry(name.unwrap_or_else(|| Resource::OTHER.to_owned()))
                 .or_default();

@@ -159,7 +159,10 @@ impl NodeDiagnosis {
             serving: api_server,
             has_etcd: node.has(&ETCD.manifest()) || etcd.is_some() || node.has_embedded_etcd(),
             runs_etcd: node.process(ETCD).is_some(),
-            vitals: view.reads_vitals.then(|| Vitals::of(node)).unwrap_or_default(),
+            vitals: match view.reads_vitals {
+                true => Vitals::of(node),
+                false => Vitals::default(),
+            },
             notes: remarks.into_iter().chain(notes::unread_parts(node)).collect(),
         }
     }

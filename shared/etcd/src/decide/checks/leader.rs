@@ -129,7 +129,7 @@ pub fn changes(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let metrics = context.metrics(id)?;
         // Every process sees at least one election.
         let (changes, hours) = (metrics.leader_changes?, (now - metrics.started?) / 3_600.0);
-        Some((id, changes, hours)).filter(|_| changes > PER_HOUR && changes > PER_HOUR * hours)
+        (changes > PER_HOUR && changes > PER_HOUR * hours).then_some((id, changes, hours))
     };
     let most = ids()
         .filter_map(since_start)
