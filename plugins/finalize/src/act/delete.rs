@@ -4,10 +4,7 @@ use kube::core::Request as Requests;
 use upkeep::deletion;
 
 use super::{Actions, Made, built};
-use crate::{
-    facts::Key,
-    gather::{of_kind, segment},
-};
+use crate::{facts::Key, gather::of_kind};
 
 impl Actions<'_> {
     /// Without a version: in the one that the server prefers.
@@ -17,7 +14,7 @@ impl Actions<'_> {
             kind = kind.in_version(version);
         }
         let path = Requests::new(of_kind(&kind, key.namespace.as_deref()));
-        let request = path.delete(&segment(&key.name).to_string(), &deletion::bound_to(uid, dry_run));
+        let request = path.delete(&key.name, &deletion::bound_to(uid, dry_run));
         self.made(self.send(built(request)).await)
     }
 
@@ -25,10 +22,7 @@ impl Actions<'_> {
     pub(super) async fn force_delete(&self, pod: &Key, uid: &str, dry_run: bool) -> Made {
         let path = Requests::new(of_kind(&self.kind(pod)?, pod.namespace.as_deref()));
         let options = deletion::bound_to(uid, dry_run).grace_period(0);
-        self.made(
-            self.send(built(path.delete(&segment(&pod.name).to_string(), &options)))
-                .await,
-        )
+        self.made(self.send(built(path.delete(&pod.name, &options))).await)
     }
 
     pub(super) async fn evict(&self, pod: &Key, uid: &str, dry_run: bool) -> Made {

@@ -35,7 +35,7 @@ use upkeep::{
 use self::repair::{scale_up, serve_version, unblock_owner};
 use crate::{
     facts::{ApiFailure, Key, annotations::MANAGER},
-    gather::{ApiReader, of_kind, of_object, segment},
+    gather::{ApiReader, of_kind, of_object},
     remedy::Fix,
 };
 
@@ -241,11 +241,11 @@ impl Actions<'_> {
             field_manager: Some(MANAGER.into()),
             ..PatchParams::default()
         };
-        let name = segment(object["metadata"]["name"].as_str().unwrap_or_default()).to_string();
+        let name: &str = object["metadata"]["name"].as_str().unwrap_or_default();
         let requests = Requests::new(path);
         let request = match subresource {
-            Some(subresource) => requests.patch_subresource(subresource, &name, &params, &patch),
-            None => requests.patch(&name, &params, &patch),
+            Some(subresource) => requests.patch_subresource(subresource, name, &params, &patch),
+            None => requests.patch(name, &params, &patch),
         };
         self.send(built(request)).await
     }

@@ -6,7 +6,7 @@ mod requests;
 mod watch;
 
 pub use self::{
-    paths::{of_kind, of_object, segment},
+    paths::{of_kind, of_object},
     watch::for_news,
 };
 

@@ -13,8 +13,8 @@ const PLAIN: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'~')
     .remove(b':');
 
-/// A name as one part of a path.
-pub fn segment(name: &str) -> PercentEncode<'_> {
+/// A name as one part of a path. kube does the same with the names that it is given.
+fn segment(name: &str) -> PercentEncode<'_> {
     utf8_percent_encode(name, PLAIN)
 }
 

@@ -12,7 +12,7 @@ use upkeep::{
     error::is_transient,
 };
 
-use super::{ApiReader, bulk::drop_bulk, of_kind, of_object, segment};
+use super::{ApiReader, bulk::drop_bulk, of_kind, of_object};
 use crate::facts::{
     Answer, ApiFailure, Key, Reply,
     answer::{NO_ANSWER, UNREADABLE},
@@ -88,10 +88,10 @@ impl ApiReader<'_> {
         read.await.map_err(|error| self.failure(&error))
     }
 
-    /// The path of the kind of an object, and the name of the object as a part of it.
+    /// The path of the kind of an object, and the name of the object.
     pub(super) fn place(&self, key: &Key) -> Result<(Requests, String), ApiFailure> {
         let path = of_kind(&self.kind_of(key)?, key.namespace.as_deref());
-        Ok((Requests::new(path), segment(&key.name).to_string()))
+        Ok((Requests::new(path), key.name.clone()))
     }
 
     fn kind_of(&self, key: &Key) -> Result<Kind, ApiFailure> {

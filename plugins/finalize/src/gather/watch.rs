@@ -35,7 +35,7 @@ pub async fn for_news(connection: &Connection, kind: &Kind, target: &Key, versio
         // The version of an object that has been stuck for minutes is too old for a watch (410).
         loop {
             tokio::time::sleep(Duration::from_secs(1)).await;
-            let now = api.get_metadata(&super::segment(&target.name).to_string()).await;
+            let now = api.get_metadata(&target.name).await;
             if !now.is_ok_and(|now| now.metadata.resource_version.as_deref() == Some(version)) {
                 return;
             }
