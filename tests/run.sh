@@ -12,7 +12,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 if [ "${1:-}" = --save ]; then
 	name=${2##*/}
 	# Tests in documentation are deleted right after this call.
-	[[ $2 == */deps/* ]] || exec "${@:2}"
+	[[ $2 == */build/*/out/* ]] || exec "${@:2}"
 	{ export -p && printf 'cd %q\nexec' "$PWD" && printf ' %q' "${@:2}" && echo ' "$@"'; } >"$UPKEEP_QUEUE/$name"
 	exit
 fi

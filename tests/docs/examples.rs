@@ -74,8 +74,7 @@ fn check(document: &str, cluster: &Cluster) {
 
 /// The real kubectl, the plugins of this build, and what a shell has.
 fn path(cluster: &Cluster) -> OsString {
-    let here = std::env::current_exe().unwrap();
-    let built = here.ancestors().nth(2).unwrap().to_path_buf();
+    let built = testsupport::built();
     for plugin in release::workspace::Workspace::here().unwrap().plugins {
         let program = built.join(plugin.program);
         assert!(

@@ -32,9 +32,9 @@ pub fn offline(line: &str) -> Ran {
 }
 
 pub fn run(words: &[&str]) -> Ran {
-    let (here, home) = (std::env::current_exe().unwrap(), tempfile::tempdir().unwrap());
+    let home = tempfile::tempdir().unwrap();
     let program = format!("kubectl-{}", words[1].replace('-', "_"));
-    let mut command = Command::new(here.ancestors().nth(2).unwrap().join(program));
+    let mut command = Command::new(testsupport::built().join(program));
     command
         .env_clear()
         .env("HOME", home.path())

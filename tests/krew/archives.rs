@@ -89,9 +89,7 @@ pub fn packed(workspace: Workspace, platforms: &[Platform], content: &dyn Fn(&Pl
 
 /// The program of this build.
 pub fn built(plugin: &Plugin) -> PathBuf {
-    // This test is target/debug/deps/krew-...
-    let here = std::env::current_exe().unwrap();
-    let built = here.ancestors().nth(2).unwrap().join(&plugin.program);
+    let built = testsupport::built().join(&plugin.program);
     assert!(
         built.is_file(),
         "{} is not built: cargo build --workspace --bins",

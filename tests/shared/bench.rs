@@ -35,8 +35,7 @@ pub fn probe_path() -> PathBuf {
             cargo.env_remove(name);
         }
         assert!(cargo.args(args).status().unwrap().success());
-        let tests = std::env::current_exe().unwrap();
-        tests.parent().unwrap().parent().unwrap().join("examples").join("probe")
+        testsupport::built().join("examples").join("probe")
     };
     BUILT.get_or_init(build).clone()
 }

@@ -1,4 +1,4 @@
-//! Finds the programs of the servers.
+//! Finds the programs of the servers, and the plugins.
 
 use std::path::{Path, PathBuf};
 
@@ -13,6 +13,16 @@ pub fn folder() -> PathBuf {
             here.ancestors().nth(2).unwrap_or(here).join("target/testbed/bin")
         }
     }
+}
+
+/// The folder with the plugins of this build, for a test of any package. Cargo puts tests below its folder `build`.
+pub fn built() -> PathBuf {
+    let test: PathBuf = std::env::current_exe().expect("the path of this test");
+    let build: Option<&Path> = test.ancestors().find(|folder| folder.ends_with("build"));
+    build
+        .and_then(Path::parent)
+        .expect("a test that Cargo has built")
+        .to_owned()
 }
 
 /// The path of one program of the test bed.

@@ -36,7 +36,7 @@ impl Authority {
             KeyUsagePurpose::CrlSign,
             KeyUsagePurpose::DigitalSignature,
         ];
-        let issuer = CertifiedIssuer::self_signed(params, KeyPair::generate()?)?;
+        let issuer = CertifiedIssuer::self_signed(params, KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?)?;
         std::fs::write(dir.join("ca.crt"), issuer.pem())?;
         Ok(Self {
             dir: dir.to_owned(),
@@ -77,7 +77,7 @@ impl Authority {
     /// Creates a key without a certificate, to sign ServiceAccount tokens. The file `.pub` beside it has the public
     /// key.
     pub fn bare_key(&self, name: &str) -> Result<PathBuf> {
-        let key = KeyPair::generate()?;
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
         let path = self.dir.join(name);
         std::fs::write(&path, key.serialize_pem())?;
         std::fs::write(path.with_extension("pub"), key.public_key_pem())?;
@@ -94,7 +94,7 @@ impl Authority {
     fn sign(&self, mut params: CertificateParams, user: &str, group: Option<&str>) -> Result<Pair> {
         params.distinguished_name = name(user, group);
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature, KeyUsagePurpose::KeyEncipherment];
-        let key = KeyPair::generate()?;
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
         let cert = params.signed_by(&key, &self.issuer)?;
         let stem: String = user
             .chars()

@@ -70,7 +70,7 @@ mod wait;
 pub mod x509;
 
 pub use audit::{Audit, Mark, Request};
-pub use binaries::find as program;
+pub use binaries::{built, find as program};
 pub use cluster::Cluster;
 pub use etcd::{Cert, Cut, Disk, ETCD, Etcd, EtcdMember, Stacked};
 pub use felix::{CNI_TOOLS, Felix};

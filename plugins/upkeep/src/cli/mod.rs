@@ -59,7 +59,7 @@ pub struct Cli {
     pub report: Option<PathBuf>,
 
     /// Stop after this time, and show what was read so far
-    #[arg(long, value_name = "TIME", default_value = "30s", value_parser = time_limit)]
+    #[arg(long, value_name = "DURATION", default_value = "30s", value_parser = time_limit)]
     pub timeout: Duration,
 
     #[command(flatten)]

@@ -120,12 +120,11 @@ impl Cluster {
     /// Runs a line as a user pastes it into a shell. kubectl finds the plugins that were built with this test.
     #[track_caller]
     pub fn paste(&self, line: &str) -> Ran {
-        let test: PathBuf = std::env::current_exe().unwrap();
         let mut shell = Command::new("sh");
         shell.env_clear().envs(self.env()).stdin(Stdio::null());
         shell
             .args(["-c", &format!("PATH=$0:$PATH; {line}")])
-            .arg(test.ancestors().nth(2).unwrap());
+            .arg(binaries::built());
         Ran::to_the_end(shell, crate::DEFAULT_TIMEOUT * 2)
     }
 
