@@ -10,11 +10,13 @@ use upkeep::{
     ui::{command, human_duration, list},
 };
 use upkeep_etcd::ssh_command;
+use upkeep_node::health::Link;
 
 use super::{
     Area, Draft, NAMED,
     draft::Cause,
     etcd::rebooted_servers,
+    machines::is_explained,
     pods::{self, PodState},
 };
 use crate::facts::{ApiServer, Facts, Objects, Pod};
@@ -35,6 +37,7 @@ pub fn check(draft: &mut Draft<'_>) {
     let Some(objects) = draft.objects(Area::ControlPlane, &["pods", "the Leases of the controllers"]) else {
         return;
     };
+    behind_etcd(draft);
     static_pods(draft, objects, &hints);
     leaders(draft, objects, &hints);
     let servers: Vec<&Pod> = objects
@@ -109,6 +112,18 @@ fn api_server(draft: &mut Draft<'_>, on_machines: &Hints) {
         false => finding,
     };
     draft.add(Area::ControlPlane, finding, Hints::default());
+}
+
+/// The static pods of a node can still be shown as Ready, because its kubelet reports through its own API server.
+fn behind_etcd(draft: &mut Draft<'_>) {
+    let facts: &Facts = draft.facts;
+    for (machine, diagnosis) in facts.diagnoses() {
+        let fault = diagnosis.fault.as_ref().filter(|fault| fault.link != Link::PodNetwork);
+        let fault = fault.filter(|fault| draft.of_control_plane.is_some() && is_explained(facts, machine, fault));
+        if let Some(fault) = fault {
+            add(draft, Area::ControlPlane, fault.finding(&machine.node));
+        }
+    }
 }
 
 fn static_pods<'a>(draft: &mut Draft<'a>, objects: &'a Objects, hints: &Hints) {

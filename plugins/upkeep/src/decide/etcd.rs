@@ -18,7 +18,8 @@ pub fn check(draft: &mut Draft<'_>) {
     let Some(etcd) = draft.read(Area::Etcd, &facts.etcd) else {
         return;
     };
-    let Etcd { diagnosis, .. } = etcd;
+    let Etcd { diagnosis, by_ssh, .. } = etcd;
+    draft.read(Area::Etcd, by_ssh);
     let repair: Hints = diagnosis
         .next(&etcd.facts)
         .map(|line| run(REPAIR, line))

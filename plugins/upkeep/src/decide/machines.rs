@@ -82,7 +82,7 @@ fn area(fault: &Fault) -> Area {
 }
 
 /// Whether the diagnosis of etcd or of the pod network knows more about it.
-fn is_explained(facts: &Facts, machine: &Machine, fault: &Fault) -> bool {
+pub fn is_explained(facts: &Facts, machine: &Machine, fault: &Fault) -> bool {
     let node: &str = &machine.node;
     if fault.link == Link::PodNetwork {
         let ranked = facts.network.iter().map(|network| &network.outcome.findings);

@@ -62,6 +62,8 @@ pub enum ApiServer {
 pub struct Etcd {
     pub facts: upkeep_etcd::Facts,
     pub diagnosis: EtcdDiagnosis,
+    /// An error if SSH was too slow, so that the rest comes only from the API server.
+    pub by_ssh: Read<()>,
 }
 
 pub struct Network {

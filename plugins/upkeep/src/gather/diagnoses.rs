@@ -3,7 +3,12 @@
 use std::time::Duration;
 
 use kube::ResourceExt as _;
-use upkeep::{args::DryRun, pods::ViaArgs, ssh::SshArgs, ui::Ui};
+use upkeep::{
+    args::DryRun,
+    pods::ViaArgs,
+    ssh::{Hosts, SshArgs},
+    ui::Ui,
+};
 use upkeep_cni::{catalogue::Catalogue, gather::cluster::is_without_linux};
 use upkeep_etcd::Examination;
 use upkeep_network::{
@@ -18,8 +23,8 @@ use crate::facts::{Etcd, Missing, Network, Read, is_control_plane};
 /// For so long, a node may print nothing before the pod network is diagnosed without it.
 const SILENCE: Duration = Duration::from_secs(10);
 
-/// With SSH, it also examines the nodes of the members. It finds them even while the API server is down.
-pub async fn etcd(sources: &Sources<'_>) -> Etcd {
+/// With `hosts`, it also reads the nodes of the members. It finds them even while the API server is down.
+pub async fn etcd(sources: &Sources<'_>, hosts: Option<&Hosts>, examination: Examination<'_>) -> Read<Etcd> {
     let mut ssh: Option<SshArgs> = sources.options.ssh.cloned();
     // It would take each named machine for one of the control plane.
     let is_worker = |name: &str| {
@@ -35,9 +40,16 @@ pub async fn etcd(sources: &Sources<'_>) -> Etcd {
         ssh,
         ..upkeep_etcd::Options::default()
     };
-    let access = upkeep_etcd::Access::over(options, sources.connection.clone(), sources.hosts);
-    let (facts, diagnosis) = access.diagnose_with(Examination::WithVitals).await;
-    Etcd { facts, diagnosis }
+    let access = upkeep_etcd::Access::over(options, sources.connection.clone(), hosts);
+    let (facts, diagnosis) = sources
+        .clock
+        .limit("etcd", Box::pin(access.diagnose_with(examination)))
+        .await?;
+    Ok(Etcd {
+        facts,
+        diagnosis,
+        by_ssh: Ok(()),
+    })
 }
 
 /// It sends no packets, because that needs pods.

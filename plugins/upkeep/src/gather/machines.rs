@@ -1,9 +1,10 @@
-//! Examines each node once: that of a member together with etcd, and the others at the same time.
+//! Examines each node once, and each by itself, so that a slow one delays no other result.
 
 use k8s_openapi::api::core::v1::Node;
 use kube::ResourceExt as _;
 use upkeep::ssh::{Evidence, Host, HostError, Hosts, address, read_many};
 use upkeep_cni::gather::cluster::is_without_linux;
+use upkeep_etcd::Examination;
 use upkeep_node::health::{NodeDiagnosis, View, examine};
 
 use super::{Sources, diagnoses};
@@ -11,24 +12,45 @@ use crate::facts::{Etcd, Machine, Read, condition, is_control_plane};
 
 /// The machines are `None` without SSH.
 pub async fn with_etcd(sources: &Sources<'_>) -> (Read<Etcd>, Option<Vec<Machine>>) {
-    let etcd = sources.clock.limit("etcd", diagnoses::etcd(sources));
+    let unexamined = &upkeep_etcd::Facts::default();
+    let through_api = diagnoses::etcd(sources, None, Examination::Kept(unexamined));
     let Some(hosts) = sources.hosts else {
-        return (etcd.await, None);
+        return (through_api.await, None);
     };
-    let nodes = sources.nodes.iter().filter(|node| !is_without_linux(node.labels()));
-    let (mut servers, workers): (Vec<&Node>, Vec<&Node>) = nodes.partition(|node| is_control_plane(node));
-    let of_control_plane = async {
-        let etcd: Read<Etcd> = etcd.await;
-        let mut machines: Vec<Machine> = etcd.iter().flat_map(of_members).collect();
-        servers.retain(|node| machines.iter().all(|machine| machine.node != node.name_any()));
-        machines.extend(read(sources, hosts, &servers).await);
-        (etcd, machines)
+    if sources.nodes.is_empty() {
+        return in_outage(sources, hosts).await;
+    }
+    let nodes: Vec<&Node> = sources
+        .nodes
+        .iter()
+        .filter(|node| !is_without_linux(node.labels()))
+        .collect();
+    let by_ssh = diagnoses::etcd(sources, Some(hosts), Examination::Kept(unexamined));
+    let (by_ssh, through_api, machines) = futures::join!(by_ssh, through_api, read(sources, hosts, &nodes));
+    let etcd: Read<Etcd> = match by_ssh {
+        Ok(mut etcd) => {
+            for machine in &machines {
+                machine
+                    .diagnosis
+                    .iter()
+                    .for_each(|one| etcd.facts.add_diagnosis(&machine.node, one));
+            }
+            etcd.diagnosis = upkeep_etcd::decide(&etcd.facts);
+            Ok(etcd)
+        }
+        late @ Err(_) => through_api.map(|etcd| Etcd {
+            by_ssh: late.map(drop),
+            ..etcd
+        }),
     };
-    let ((etcd, mut machines), of_workers) = futures::join!(of_control_plane, read(sources, hosts, &workers));
-    // A member can run on a node without the label of the control plane.
-    machines.retain(|machine| of_workers.iter().all(|worker| worker.node != machine.node));
-    machines.extend(of_workers);
-    let is_new = |host: &Host| sources.nodes.is_empty() && machines.iter().all(|machine| machine.node != host.node());
+    (etcd, Some(machines))
+}
+
+/// Without a list of nodes, only the diagnosis of etcd knows some. This machine can be another one.
+async fn in_outage(sources: &Sources<'_>, hosts: &Hosts) -> (Read<Etcd>, Option<Vec<Machine>>) {
+    let etcd: Read<Etcd> = diagnoses::etcd(sources, Some(hosts), Examination::WithVitals).await;
+    let mut machines: Vec<Machine> = etcd.iter().flat_map(of_members).collect();
+    let is_new = |host: &Host| machines.iter().all(|machine| machine.node != host.node());
     if let Some(host) = hosts.this_node().filter(is_new) {
         machines.push(Machine {
             node: host.node().to_owned(),

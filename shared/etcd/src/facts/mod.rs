@@ -60,6 +60,14 @@ pub struct Facts {
 }
 
 impl Facts {
+    /// Adds the diagnosis of a node that the caller has examined itself.
+    pub fn add_diagnosis(&mut self, node: &str, diagnosis: &upkeep_node::health::NodeDiagnosis) {
+        let machines = self.machines.iter_mut().filter(|machine| machine.node == node);
+        for local in machines.flat_map(|machine| &mut machine.local) {
+            local.control_plane.health = diagnosis.clone();
+        }
+    }
+
     /// etcd as the API server describes it, and on nodes whose pod it does not list.
     pub fn pods(&self) -> Vec<&Pod> {
         let listed: &[Pod] = self.kubernetes.as_ref().map_or(&[], |kubernetes| &kubernetes.pods);
