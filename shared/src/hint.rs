@@ -113,14 +113,20 @@ impl Hints {
         self
     }
 
-    /// The words of all steps, and their command, for a screen that gives the command a line of its own. `None`: there is
-    /// no command, or more than one.
-    pub fn only_command(&self) -> Option<(String, &str)> {
-        let commands: Vec<&Command> = self.0.iter().filter_map(|hint| hint.command.as_ref()).collect();
-        let [command] = commands[..] else { return None };
-        let mut words: Vec<String> = self.0.iter().map(Hint::words).collect();
-        words.retain(|words| !words.is_empty());
-        Some((words.join("; "), &command.line))
+    /// For a screen that gives the command a line of its own: the words up to it, the command, and the words after it.
+    /// `None`: there is no command, or more than one.
+    pub fn only_command(&self) -> Option<(String, &str, String)> {
+        let commands = self.0.iter().enumerate();
+        let commands = commands.filter_map(|(place, hint)| Some((place, hint.command.as_ref()?)));
+        let [(place, command)] = Vec::from_iter(commands)[..] else {
+            return None;
+        };
+        let words = |steps: &[Hint]| {
+            let each = steps.iter().map(Hint::words).filter(|words| !words.is_empty());
+            Vec::from_iter(each).join("; ")
+        };
+        let (before, after) = self.0.split_at(place + 1);
+        Some((words(before), &command.line, words(after)))
     }
 
     /// The same steps, with those for the node `own` on all of `nodes`.

@@ -198,7 +198,7 @@ pub fn machines(site: &Site) {
     site.upkeep("upkeep")
         .expect(1)
         .says("has 1 problem")
-        .says_line("  kubectl upkeep --sudo");
+        .says("\n  kubectl upkeep --sudo\n");
     let line: String = site
         .show("upkeep-fault", LINE)
         .expect(1)

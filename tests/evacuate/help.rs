@@ -270,7 +270,8 @@ fn help_of_all_flags() {
 
     SSH options:
           --ssh-user <USER>
-              Log in to nodes as this user instead of the user that ssh would choose
+              Log in to nodes as this user instead of the user that ssh would choose [env:
+              KUBECTL_UPKEEP_SSH_USER]
 
           --ssh-port <PORT>
               Connect to this port of nodes instead of the port that ssh would choose
@@ -286,7 +287,7 @@ fn help_of_all_flags() {
 
           --sudo[=<BOOL>]
               Run commands on nodes as root, with sudo. Asks once for its password, or runs
-              $SUDO_ASKPASS
+              $SUDO_ASKPASS [env: KUBECTL_UPKEEP_SUDO]
 
           --via <ssh|pod>
               Reach nodes by SSH, or by a temporary privileged pod on each

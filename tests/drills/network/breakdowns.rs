@@ -71,7 +71,8 @@ pub fn lost_routes(site: &Site) {
     } else {
         // They would add the routes again within a minute or two.
         site.sh("w1", "pkill -STOP -x bird; ip route flush proto bird");
-        site.cause("", "node w1: it lacks the route");
+        // On new nodes, upkeep calls that starting for longer than the fault lasts.
+        site.cause("--only=C38", "node w1: it lacks the route");
         site.sh("w1", "pkill -CONT -x bird");
     }
 }

@@ -96,7 +96,12 @@ pub fn lost_name_and_image(site: &Site) {
 
 pub fn unusable_files(site: &Site) {
     site.sh("w1", "chmod 644 /opt/cni/bin/calico");
-    follow(site, &explains(site, "/opt/cni/bin/calico has the mode 644"));
+    // upkeep has the words of doctor for it.
+    let repair = || explains(site, "/opt/cni/bin/calico has the mode 644");
+    follow(
+        site,
+        &site.upkeep_first("/opt/cni/bin/calico is not executable", "evacuate", repair),
+    );
 
     with_restart(site, "truncate -s 300 /etc/kubernetes/pki/ca.crt");
     site.follow(first_hint(&explains(site, "ca.crt has no valid certificate")));

@@ -108,7 +108,11 @@ fn findings(draft: &mut Draft<'_>, network: &Network, own: &[&Pod]) -> bool {
             draft.is_starting(Area::PodNetwork);
             continue;
         }
-        let probe: Hints = draft.on_machines(run("to test the traffic", sudo_command(DOCTOR, &["--probe"], &[])));
+        let words: &str = match found.hints.is_empty() {
+            true => "to test the traffic",
+            false => "after the steps of the hint, to test the traffic",
+        };
+        let probe: Hints = draft.on_machines(run(words, sudo_command(DOCTOR, &["--probe"], &[])));
         let finding = Finding {
             cause,
             ..found.finding.clone().hint(hints(draft, network, found, &probe))

@@ -122,7 +122,7 @@ fn step(draft: &Draft<'_>, node: &str) -> Hints {
         .find(|machine| machine.node == node);
     match machine.map(|machine| &machine.diagnosis) {
         Some(Err(HostError::Unreachable(_) | HostError::TimedOut(_))) => run(
-            "check whether its machine is on; if it stays away, move its pods to other nodes",
+            "start its machine if it is off; to move its pods to other nodes instead",
             command_on("kubectl evacuate", "node", node, None, &[]),
         ),
         _ => run(

@@ -140,7 +140,7 @@ impl Screen<'_> {
             None if self.overview.exit() == Exit::Done => {}
             None => ui.prose("\nTo share this result, add --report=report.md."),
         }
-        let Some((words, line)) = self.overview.next().and_then(Hints::only_command) else {
+        let Some((before, line, after)) = self.overview.next().and_then(Hints::only_command) else {
             return;
         };
         let is_missing = |name: &&str| {
@@ -152,16 +152,17 @@ impl Screen<'_> {
                 "First install the plugin {name}:\n  kubectl krew install {name}"
             ));
         }
-        ui.prose(&sentence(&escape(&words)));
+        ui.prose(&escape(&sentence(&before, &after)));
         ui.data(&format!("  {}", ui.out_styles().accent(&escape(line))));
     }
 }
 
-/// `To repair it, run:`.
-fn sentence(words: &str) -> String {
-    let mut letters = words.chars();
-    match letters.next() {
-        Some(first) => format!("{}{}, run:", first.to_uppercase(), letters.as_str()),
-        None => "Next, run:".to_owned(),
+/// `To repair it, run:`, or `On node w1, run this; then re-run:`.
+fn sentence(before: &str, after: &str) -> String {
+    let mut letters = if before.is_empty() { "next" } else { before }.chars();
+    let first: String = letters.next().into_iter().flat_map(char::to_uppercase).collect();
+    match after {
+        "" => format!("{first}{}, run:", letters.as_str()),
+        _ => format!("{first}{}, run this; {after}:", letters.as_str()),
     }
 }
