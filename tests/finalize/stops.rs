@@ -1,9 +1,9 @@
 //! A run that has to end makes no further change: after a signal, at its time limit, and without room for backups.
 
-use std::{process::Command, time::Duration};
+use std::{fs, process::Command, time::Duration};
 
 use serde_json::json;
-use testsupport::{DEFAULT_TIMEOUT, Link, Live, on_terminal, wait_for, with_full_disk};
+use testsupport::{DEFAULT_TIMEOUT, Link, Live, in_login_shell, wait_for, with_full_disk};
 
 use crate::{
     kit::{command, run},
@@ -90,10 +90,14 @@ fn a_closed_terminal_restores_a_bypassed_webhook() {
     scene.delete();
     scene.diagnosed("webhook-down");
     let plugin: Command = command(cluster, &["ns", "stops-hup", "--force-up-to=neutralise"]);
-    let live = Live::start(on_terminal(&plugin, "xterm"));
+    let exit_code = cluster.dir().join("stops-hup-exit-code");
+    let live = Live::start(in_login_shell(&plugin, &exit_code));
     wait_for("the bypass", DEFAULT_TIMEOUT, || (webhooks() != before).then_some(()));
     live.signal("KILL");
-    wait_for("the undo", DEFAULT_TIMEOUT, || (webhooks() == before).then_some(()));
+    let code: i32 = wait_for("the end of the run", DEFAULT_TIMEOUT, || {
+        fs::read_to_string(&exit_code).ok()?.trim().parse().ok()
+    });
+    assert_eq!((code, webhooks()), (143, before));
     cluster.delete(kind, "", "stops-hup");
 }
 

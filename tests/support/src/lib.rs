@@ -92,7 +92,7 @@ pub use process::{Server, is_root};
 pub use ran::Ran;
 pub use shape::{Shape, merge};
 pub use skipped::{kube_minor, lacks, skipped};
-pub use surroundings::{on_terminal, with_full_disk};
+pub use surroundings::{in_login_shell, on_terminal, with_full_disk};
 pub use uplink::run as uplink;
 pub use users::Rule;
 pub use velero::Velero;

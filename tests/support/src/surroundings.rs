@@ -1,6 +1,9 @@
 //! Runs a command under the conditions of a user's machine: on a terminal, or with a full disk.
 
-use std::process::{Command, Stdio};
+use std::{
+    path::Path,
+    process::{Command, Stdio},
+};
 
 /// The command as a line for a shell. No word may contain a single quote.
 fn line(command: &Command) -> String {
@@ -17,11 +20,23 @@ fn with_environment_of(command: &Command, program: &str) -> Command {
 
 /// The command on a terminal of this type. Its stdin is the keyboard, and killing it closes the terminal.
 pub fn on_terminal(command: &Command, term: &str) -> Command {
+    terminal(command, term, &format!("exec {}", line(command)))
+}
+
+/// As [`on_terminal`], below a shell that passes SIGHUP on, as a login shell does. That shell writes the exit code into a
+/// file, because the terminal is closed by then.
+pub fn in_login_shell(command: &Command, exit_code: &Path) -> Command {
+    let (line, file) = (line(command), exit_code.display());
+    let script: String = format!("trap 'kill -HUP $!' HUP; {line} </dev/tty & wait $!; wait $!; echo $? >'{file}'");
+    terminal(command, "xterm", &script)
+}
+
+fn terminal(command: &Command, term: &str, shell_line: &str) -> Command {
     let mut script: Command = with_environment_of(command, "script");
     script
         .env("TERM", term)
         .args(["--quiet", "--return", "--echo=never", "--command"])
-        .args([&format!("exec {}", line(command)), "/dev/null"])
+        .args([shell_line, "/dev/null"])
         .stdin(Stdio::piped());
     script
 }
