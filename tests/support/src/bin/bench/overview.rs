@@ -4,7 +4,7 @@ use std::{process::Command, time::Duration};
 
 use testsupport::{Cluster, Ns, Options};
 
-use super::{known::Operator, round::until_exit};
+use super::{known::Operator, probe, round::until_exit};
 
 const PLUGIN: &str = "target/release/kubectl-upkeep";
 const PODS_PER_NODE: usize = 30;
@@ -13,6 +13,18 @@ const TIMES: usize = 5;
 pub fn overview() {
     println!("| cluster | command | seconds | CPU s | peak MiB | exit code |\n|---|---|---|---|---|---|");
     without_ssh();
+    on_kubeadm();
+    probe::on_hosts(|cluster, hosts| {
+        let ours = || {
+            let mut command = Command::new(PLUGIN);
+            command.env_clear().envs(cluster.env()).args(hosts.flags());
+            command
+        };
+        compare(&format!("{} hosts", probe::HOSTS), &[("upkeep --sudo", &ours)]);
+    });
+}
+
+fn on_kubeadm() {
     let Some(operator) = Operator::of("single") else { return };
     operator.cluster.run_web();
     let with_ssh = || operator.shell(&format!("exec {PLUGIN} {}", operator.cluster.ssh_flags().join(" ")));

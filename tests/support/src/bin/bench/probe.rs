@@ -5,7 +5,7 @@ use std::{path::Path, process::Command, time::Duration};
 use serde_json::json;
 use testsupport::{CNI_TOOLS, Cluster, DEFAULT_TIMEOUT, Hosts, Kubelet, Options, Ran, wait_for};
 
-const HOSTS: usize = 20;
+pub const HOSTS: usize = 20;
 const TIMES: usize = 5;
 /// C15 reports the missing kube-proxy, and C32 the missing DNS.
 const COMMANDS: [&str; 3] = ["list", "doctor --skip=C15,C32", "doctor --skip=C15,C32 --probe"];
@@ -31,7 +31,8 @@ fn connect(hosts: &Hosts) {
     }
 }
 
-pub fn probe(plugin: &Path) {
+/// Measures on [`HOSTS`] nodes with three pods each, if this machine can run them.
+pub fn on_hosts(measure: impl FnOnce(&Cluster, &Hosts)) {
     if !Kubelet::can_run_with(&CNI_TOOLS) {
         return;
     }
@@ -55,6 +56,14 @@ pub fn probe(plugin: &Path) {
             .all(|pod| pod["status"]["phase"] == "Running")
             .then_some(())
     });
+    measure(&cluster, &hosts);
+}
+
+pub fn probe(plugin: &Path) {
+    on_hosts(|cluster, hosts| compare(plugin, cluster, hosts));
+}
+
+fn compare(plugin: &Path, cluster: &Cluster, hosts: &Hosts) {
     let run = |line: &str| {
         let mut command = Command::new(plugin);
         command
