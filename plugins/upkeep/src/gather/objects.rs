@@ -89,11 +89,12 @@ pub async fn leases(connection: &Connection) -> Leases {
     }
 }
 
-/// The holder writes `renewTime` by its own clock, which can be wrong. The API server writes the time in `managedFields`.
+/// The later of two times, because each can be too early. The holder writes `renewTime` by its own clock, and old API
+/// servers, such as 1.23, do not update the time in `managedFields` at a renewal. `None`: the Lease has neither time.
 fn renewal(lease: &Lease) -> Option<Timestamp> {
     let written = lease.managed_fields().iter().filter_map(|entry| entry.time.as_ref());
-    let claimed = || Some(lease.spec.as_ref()?.renew_time.as_ref()?.0);
-    written.map(|Time(time)| *time).max().or_else(claimed)
+    let claimed = lease.spec.iter().filter_map(|spec| Some(spec.renew_time.as_ref()?.0));
+    written.map(|Time(time)| *time).chain(claimed).max()
 }
 
 /// All but the nodes and the Leases.
@@ -190,4 +191,21 @@ async fn reboots(connection: &Connection) -> BTreeMap<String, Timestamp> {
         .await;
     all.sort();
     all.into_iter().map(|(time, node)| (node, time)).collect()
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_lease_is_fresh_if_either_of_its_times_is() {
+        let (old, new) = ("2020-01-01T00:00:00.000000Z", "2020-01-02T00:00:00.000000Z");
+        for (written, claimed) in [(old, new), (new, old)] {
+            let lease = json!({"metadata": {"managedFields": [{"time": written}]}, "spec": {"renewTime": claimed}});
+            assert_eq!(renewal(&serde_json::from_value(lease).unwrap()), new.parse().ok());
+        }
+    }
 }
