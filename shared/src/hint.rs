@@ -43,6 +43,23 @@ struct Command {
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Hints(Vec<Hint>);
 
+/// A warning or a note that is not a [`Finding`](crate::finding::Finding), with its steps. In JSON, it is one line of text.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Remark {
+    /// It can come from a cluster, and is not escaped.
+    pub text: String,
+    /// What the user can do.
+    pub hints: Hints,
+}
+
+/// A remark with steps. A string converts into one without steps.
+pub fn remark(text: impl Into<String>, hints: impl Into<Hints>) -> Remark {
+    Remark {
+        text: text.into(),
+        hints: hints.into(),
+    }
+}
+
 /// Advice without a command. An empty text gives no hint.
 pub fn say(text: impl Into<String>) -> Hints {
     let text: String = text.into();
@@ -195,6 +212,30 @@ impl fmt::Display for Hint {
 impl fmt::Display for Hints {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&Vec::from_iter(self.0.iter().map(Hint::to_string)).join("; "))
+    }
+}
+
+impl fmt::Display for Remark {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}", say(&self.text).and(&self.hints))
+    }
+}
+
+impl fmt::Debug for Remark {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{:?}", self.to_string())
+    }
+}
+
+impl Serialize for Remark {
+    fn serialize<S: serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.collect_str(self)
+    }
+}
+
+impl<T: Into<String>> From<T> for Remark {
+    fn from(text: T) -> Self {
+        remark(text, Hints::default())
     }
 }
 

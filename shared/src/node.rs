@@ -12,6 +12,7 @@ use k8s_openapi::{api::core::v1::Node, jiff::Timestamp};
 use crate::{
     about::Minor,
     client::Feature,
+    hint::{Hints, run},
     ui::{human_duration, rerun},
 };
 
@@ -173,13 +174,14 @@ pub fn unexplained(silent: &[&str], confirmed: &[String]) -> usize {
 }
 
 /// The hint if [`is_cut_off`], in a small cluster. `powered_off` is that flag, as the plugin takes it.
-pub fn how_to_confirm(silent: &[&str], powered_off: &str) -> Option<String> {
+pub fn how_to_confirm(silent: &[&str], powered_off: &str) -> Option<Hints> {
     (1..=MOST_CONFIRMED).contains(&silent.len()).then(|| {
         let again = rerun([powered_off, &format!("--confirm-off={}", silent.join(","))]);
         let are = if silent.len() == 1 { "is" } else { "are" };
-        format!(
-            "if you have checked that {} {are} powered off, and not only unreachable, run '{again}'",
-            silent.join(", ")
+        let names: String = silent.join(", ");
+        run(
+            format!("if you have checked that {names} {are} powered off, and not only unreachable"),
+            again,
         )
     })
 }

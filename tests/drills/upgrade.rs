@@ -1,6 +1,6 @@
-//! Version 0.5.0 begins an operation and is killed. This version finishes it.
+//! Version 0.6.0 begins an operation and is killed. This version finishes it.
 //!
-//! `UPKEEP_RECORD=1` saves what it has stored in `tests/stored/format-5`.
+//! `UPKEEP_RECORD=1` saves what it has stored in `tests/stored/format-6`.
 
 use std::{env, fs};
 
@@ -23,11 +23,11 @@ const CARRIED: &str = "ls /var/lib/kubelet/kubectl-upkeep.*";
 /// The run is killed when the result is dropped.
 fn begin(site: &Site, line: &str, last: &str) -> Live {
     let mut live = Live::start(site.shell(&format!(
-        "PATH={}/plugins-0.5.0:$PATH exec kubectl {line}",
+        "PATH={}/plugins-0.6.0:$PATH exec kubectl {line}",
         site.cluster.setting("BIN")
     )));
     live.wait_for(last);
-    eprintln!("\n$ kubectl {line}, of 0.5.0\n{}", live.said());
+    eprintln!("\n$ kubectl {line}, of 0.6.0\n{}", live.said());
     live
 }
 
@@ -36,7 +36,7 @@ fn record(site: &Site, name: &str, content: &str) {
     if env::var_os("UPKEEP_RECORD").is_some() {
         let content: String = content.replace(site.state.path().to_str().unwrap(), "/home/ops/.local/state");
         fs::write(
-            format!("{}/../stored/format-5/{name}", env!("CARGO_MANIFEST_DIR")),
+            format!("{}/../stored/format-6/{name}", env!("CARGO_MANIFEST_DIR")),
             content,
         )
         .unwrap();

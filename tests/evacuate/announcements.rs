@@ -90,10 +90,10 @@ fn others_are_told_and_the_way_back_removes_all_of_it() {
     assert_eq!(condition(&after, "Drained"), Some("True"));
     let events = events(&place, &place.node);
     assert_eq!(events.len(), 1, "{events:?}");
-    assert_text!(format!("{events:?}"), @r#"[("Evacuated", "1 pod gone (run RUN: disk swap)")]"#);
+    assert_text!(format!("{events:?}"), @r#"[("Evacuated", "1 pod removed (run RUN: disk swap)")]"#);
     assert_text!(conditions(&after), @r#"
-    "DrainInProgress"="False" "DrainCompleted": "1 pod gone (run RUN: disk swap)"
-    "Drained"="True" "DrainCompleted": "1 pod gone (run RUN: disk swap)"
+    "DrainInProgress"="False" "DrainCompleted": "1 pod removed (run RUN: disk swap)"
+    "Drained"="True" "DrainCompleted": "1 pod removed (run RUN: disk swap)"
     "#);
 
     let shown = bring_back(&place, &["--dry-run=client"]).expect(0);
@@ -210,10 +210,10 @@ fn a_run_that_stops_says_so() {
     assert_eq!(condition(&stopped, "Drained"), Some("False"));
     let events = events(&place, &place.node);
     assert_eq!(events.len(), 1, "{events:?}");
-    assert_text!(format!("{events:?}"), @r#"[("EvacuationStopped", "0 pods gone; --timeout expired (run RUN)")]"#);
+    assert_text!(format!("{events:?}"), @r#"[("EvacuationStopped", "0 pods removed; --timeout expired (run RUN)")]"#);
     assert_text!(conditions(&stopped), @r#"
-    "DrainInProgress"="False" "DrainStopped": "0 pods gone; --timeout expired (run RUN)"
-    "Drained"="False" "DrainStopped": "0 pods gone; --timeout expired (run RUN)"
+    "DrainInProgress"="False" "DrainStopped": "0 pods removed; --timeout expired (run RUN)"
+    "Drained"="False" "DrainStopped": "0 pods removed; --timeout expired (run RUN)"
     "#);
     // When the run undoes its cordon, it also removes the conditions, the reason and the label.
     place

@@ -19,7 +19,7 @@
 #   k3s                          the hosts of the k3s cluster
 #   vm                           new, and one of its workers as a virtual machine
 #   cilium, velero, packages     what only a few drills need; packages also needs new
-#   previous                     version 0.5.0 of the plugins, from the history of this repository
+#   previous                     version 0.6.0 of the plugins, from the history of this repository
 #   lint                         installs shellcheck
 #   gate                         the releases of etcd before and after each change of its rules
 set -euo pipefail
@@ -368,7 +368,7 @@ for part in "${@:-test}"; do
 		chosen+=" $ciliums"
 		;;
 	lint) command -v shellcheck >/dev/null || install shellcheck || true && exit ;;
-	previous) "$here/previous.sh" "$bin/plugins-0.5.0" ;;
+	previous) "$here/previous.sh" "$bin/plugins-0.6.0" ;;
 	packages) chosen+=" packages" ;;
 	velero) chosen+=" velero velero-aws gofakes3" ;;
 	test | main)

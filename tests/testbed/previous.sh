@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Builds version 0.5.0 of the plugins into a folder, once.
+# Builds version 0.6.0 of the plugins into a folder, once.
 set -euo pipefail
 
 [ ! -d "$1" ] || exit 0
-echo "building version 0.5.0 of the plugins, which takes minutes" >&2
+echo "building version 0.6.0 of the plugins, which takes minutes" >&2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-git -C "$(dirname "${BASH_SOURCE[0]}")/../.." archive c24de65b | tar -xC "$work" ||
+git -C "$(dirname "${BASH_SOURCE[0]}")/../.." archive 46fb9283 | tar -xC "$work" ||
 	{ echo "error: this needs the whole history: git fetch --unshallow" >&2 && exit 1; }
 cd "$work"
 sed -i '/opt-level/d' Cargo.toml

@@ -130,7 +130,7 @@ impl After<'_> {
                 }
             }
         }
-        render::preview::findings(ui, &causes);
+        render::findings::show(ui, &causes);
         // The step has ended the pods whose end no kubelet confirmed.
         let has_ended_pods: bool =
             self.has_step && ended.outcome == Outcome::Done && options.allowed.skip_deleted_after > 0;
@@ -142,7 +142,7 @@ impl After<'_> {
         if !self.has_step {
             render::report::show_way_back(ui, state);
         }
-        render::preview::findings(ui, &left);
+        render::findings::show(ui, &left);
         if outcome != ended.outcome {
             let error = Error::new(exit, "the drain has caused an outage that you have not accepted");
             ui.error(&error.hint("fix the cause above, or restore the node so that the pods can return"));

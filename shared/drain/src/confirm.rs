@@ -40,11 +40,8 @@ pub fn check_refusals(ui: &Ui, options: &Options, preview: &Preview) -> Result<(
         finding.id == "budget-never"
             && failed_surges.any(|surge| finding.subjects.iter().all(|pod| surge.subjects.contains(pod)))
     };
-    let causes = refusals
-        .iter()
-        .filter(|finding| !is_known(finding))
-        .map(|finding| render::sentence(finding));
-    let mut error = causes.fold(refused(preview), Error::caused_by);
+    let causes: Vec<String> = render::findings::causes(refusals.iter().copied().filter(|finding| !is_known(finding)));
+    let mut error = causes.iter().fold(refused(preview), Error::caused_by);
     // If the control plane may be cut off, --powered-off is not enough, so it is not suggested.
     let believed = !refusals.iter().any(|f| f.id == CUT_OFF);
     if options.powered_off == PoweredOff::Ask && believed && !ui.is_stdin_tty() {

@@ -58,7 +58,7 @@ pub async fn show(ui: &Ui, settings: &Settings, facts: &Facts, preview: &Preview
         against = cordons(facts, driver).await;
         against.extend(evictions(preview, settings.verb, driver).await);
         if !is_document {
-            render::preview::findings(ui, &against);
+            render::findings::show(ui, &against);
         }
     }
     let objections = against.iter().any(|f| f.severity == Severity::Refusal);
@@ -170,15 +170,17 @@ async fn cordons(facts: &Facts, driver: &Driver) -> Vec<Finding> {
     let probes = nodes.map(async |node| (node, probe(&driver.locks, node, &driver.wish, true).await));
     let probes: Vec<_> = futures::stream::iter(probes).buffered(AT_ONCE).collect().await;
     // Nodes often have the same problem: each text is shown once.
-    let mut degraded = BTreeSet::new();
+    let mut degraded = BTreeMap::new();
     for (node, probe) in probes {
         if let Err(error) = probe.cordon {
             let evidence = format!("node/{}: {}", node.name, describe(&error));
             findings.push(Finding::refusal("cordon-denied", evidence));
         }
-        degraded.extend(probe.degraded);
+        degraded.extend(probe.degraded.into_iter().map(|loss| (loss.text, loss.hints)));
     }
-    let degraded = degraded.into_iter().map(|text| Finding::warning("degraded", text));
+    let degraded = degraded
+        .into_iter()
+        .map(|(text, hints)| Finding::warning("degraded", text).hint(hints));
     findings.extend(degraded);
     findings
 }

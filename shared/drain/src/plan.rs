@@ -216,7 +216,11 @@ impl Plan {
             ]
             .contains(&finding.id)
         };
-        self.findings().iter().filter(is_loss).map(render::sentence).collect()
+        self.findings()
+            .iter()
+            .filter(is_loss)
+            .map(render::findings::sentence)
+            .collect()
     }
 
     /// Only the refusals of [`Plan::confirm`]. Prints nothing.
@@ -308,7 +312,7 @@ impl Plan {
         }
         let prepared = confirm::place_to_save(options, preview, &driver.saving);
         self.time.reading(prepared).await?;
-        render::preview::findings(ui, important(preview));
+        render::findings::show(ui, important(preview));
         confirm::warn(ui, options, &self.facts, preview);
         confirm::ask(ui, options, preview)
     }

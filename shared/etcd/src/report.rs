@@ -3,6 +3,7 @@
 use serde::Serialize;
 use upkeep::{
     Error,
+    hint::Remark,
     ui::{Ui, escape, human_bytes},
 };
 
@@ -183,7 +184,7 @@ pub struct Report {
     steps: Vec<Line>,
     /// Those of the preview.
     pub warnings: Vec<String>,
-    pub(crate) notes: Vec<String>,
+    pub(crate) notes: Vec<Remark>,
     /// That of etcd at the end. `None`: the run has not read it again.
     #[serde(skip)]
     pub verdict: Option<Verdict>,

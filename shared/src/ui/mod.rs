@@ -27,9 +27,13 @@ pub use text::{Escaped, broken, escape};
 pub use waiting::Waiting;
 pub use words::{human_bytes, human_duration, list, plural};
 
-use std::io::{BufRead, IsTerminal};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::{
+    io::{BufRead, IsTerminal},
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+};
 
 use sink::{Out, Sinks, WriteFault};
 
@@ -158,6 +162,12 @@ impl Ui {
     /// Prints `Note: TEXT` to stderr.
     pub fn note(&self, text: &str) {
         self.paragraph(&self.styles().labelled(Severity::Info, text));
+    }
+
+    /// Prints a warning or a note to stderr, with its steps below it.
+    pub fn remark(&self, severity: Severity, remark: &crate::hint::Remark) {
+        let styles = self.styles();
+        self.paragraph(&styles.with_hint(&styles.labelled(severity, &escape(&remark.text)), &remark.hints));
     }
 
     /// Prints `  hint: TEXT` to stderr, below its message.

@@ -57,7 +57,7 @@ fn r08_what_the_selector_leaves_out_is_left() {
     place.ns.daemonset("ds", &Shape::new());
     place.ns.wait_pods_ready(4);
     let ran = place.evacuate(&["--pod-selector=app=db", "-o", "json"]).expect(0);
-    assert_text!(assert_partial(&place, &ran, "web-0", "NotStarted"), @"1 pod gone; still on it: 1 pod left out by --pod-selector (run RUN)");
+    assert_text!(assert_partial(&place, &ran, "web-0", "NotStarted"), @"1 pod removed; still on it: 1 pod left out by --pod-selector (run RUN)");
 
     // kubectl's line stays, and the report names the pod.
     let ran = place.evacuate(&["--pod-selector=app=db"]).expect(0);
@@ -91,7 +91,7 @@ fn r08_what_is_passed_over_is_left() {
     // The run waits until the pod has been Terminating long enough.
     let flags = ["--skip-wait-for-delete-timeout=1", "-o", "json"];
     let ran = place.evacuate(&flags).expect(0);
-    assert_text!(assert_partial(&place, &ran, "db-0", "NotStarted"), @"0 pods gone; still on it: 1 pod Terminating for longer than --skip-wait-for-delete-timeout (run RUN)");
+    assert_text!(assert_partial(&place, &ran, "db-0", "NotStarted"), @"0 pods removed; still on it: 1 pod Terminating for longer than --skip-wait-for-delete-timeout (run RUN)");
     let ran = place.evacuate(&flags).expect(0);
     assert_partial(&place, &ran, "db-0", "NotStarted");
 }

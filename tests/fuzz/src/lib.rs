@@ -74,7 +74,13 @@ fn health(input: &[u8]) -> bool {
     let Ok((own, others)) = serde_json::from_slice::<(Reading, Vec<Reading>)>(input) else {
         return false;
     };
-    let fault = NodeDiagnosis::of(&own, &others, &View::default()).fault;
+    let view = View {
+        reads_vitals: true,
+        takes_inventory: true,
+        lists_changes: true,
+        ..View::default()
+    };
+    let fault = NodeDiagnosis::of(&own, &others, &view).fault;
     assert!(fault.is_none_or(|fault| !fault.summary.is_empty()));
     true
 }

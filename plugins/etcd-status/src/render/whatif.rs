@@ -34,9 +34,11 @@ pub fn steps(ui: &Ui, form: Option<Form>, topology: &Topology, played: &[Played]
     } else {
         ui.data(&rows(ui, topology, played));
         if topology.is_read_only {
-            ui.prose(&format!(
-                "\nnow: an alarm is active, so etcd accepts no writes. '{status}' shows the fix"
-            ));
+            let text: &str = "\nnow: an alarm is active, so etcd accepts no writes";
+            ui.prose(
+                &ui.out_styles()
+                    .with_hint(text, &upkeep::hint::run("to see the fix", status)),
+            );
         }
         for played in played {
             if let Some(text) = remark(topology, played) {

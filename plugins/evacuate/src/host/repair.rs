@@ -8,7 +8,8 @@ use serde_json::json;
 use upkeep::{
     Error, Exit, Result,
     args::DryRun,
-    hint::Hints,
+    finding::Severity,
+    hint::{Hints, remark},
     maintenance::{Permit, Question, Wait},
     ssh::Host,
     ui::{escape, rerun},
@@ -242,7 +243,8 @@ impl<'a> Target<'a> {
     fn show_notes(&self, diagnosis: &NodeDiagnosis) {
         self.record(|node| node.notes.clone_from(&diagnosis.notes));
         for note in &diagnosis.notes {
-            self.work.ui.note(&escape(&format!("node/{}: {note}", self.scene.name)));
+            let text: String = format!("node/{}: {}", self.scene.name, note.text);
+            self.work.ui.remark(Severity::Info, &remark(text, &note.hints));
         }
     }
 

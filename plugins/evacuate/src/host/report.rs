@@ -71,7 +71,7 @@ pub struct Examined {
     pub name: String,
     pub repairs: Vec<Repaired>,
     /// What is no fault, such as a part that is unread.
-    pub notes: Vec<String>,
+    pub notes: Vec<upkeep::hint::Remark>,
     /// `None`: the run could not determine it.
     pub works: Option<bool>,
 }

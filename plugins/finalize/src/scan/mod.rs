@@ -8,7 +8,7 @@ use serde::Serialize;
 use upkeep::{
     discovery::Kind,
     finding::Finding,
-    hint::{run, say},
+    hint::{Hints, run, say},
     report::ObjRef,
     ui::command,
 };
@@ -99,7 +99,7 @@ fn unlisted(kind: &Kind, failure: &ApiFailure) -> Finding {
     }
     if is_unreadable(failure) {
         let evidence = format!("the API server cannot read {resource} from etcd: {message}");
-        let step: Option<String> = by_hand_in_storage(kind, None, None, message).into_iter().next();
+        let step: Option<Hints> = by_hand_in_storage(kind, None, None, message).into_iter().next();
         return Finding::warning("unreadable", evidence).hint(step.unwrap_or_default());
     }
     Finding::warning("unseen", format!("cannot list {resource}: {message}"))

@@ -20,7 +20,6 @@ use upkeep::{
     client::Connection,
     error::{describe, status},
     report::ObjRef,
-    ui::command,
 };
 
 use crate::decide::removal::outcome::ObjectLeft;
@@ -45,10 +44,7 @@ pub async fn deleted(connection: &Connection, uids: &BTreeSet<&str>) -> Result<V
     let left = left.ok_or("the API server did not list the pods in time")?;
     let object = |name| ObjectLeft {
         name,
-        reason: format!(
-            "kubelet has not finished their deletion ('{}' shows why)",
-            command("kubectl finalize pod NAME", [])
-        ),
+        reason: "the kubelet has not finished their deletion, and kubectl finalize can show why".to_owned(),
     };
     Ok(left.into_values().map(object).collect())
 }

@@ -67,7 +67,9 @@ impl Run {
             self.claims.borrow_mut().insert(name.to_owned(), held);
         }
         if let Some(holder) = taken.replaced {
-            self.tell(EventKind::Warning(format!("node/{name}: taking over from {holder}")));
+            self.tell(EventKind::Warning(
+                format!("node/{name}: taking over from {holder}").into(),
+            ));
         }
         done
     }
@@ -79,7 +81,7 @@ impl Run {
         let notice = |holder: String| {
             let seconds = WATCHED_FOR.as_secs();
             let text = format!("node/{name}: {holder} may still be working on it; waiting {seconds}s to find out");
-            self.tell(EventKind::Warning(text));
+            self.tell(EventKind::Warning(text.into()));
         };
         // A lock has to be examined in its present state.
         let seen = self.driver.seen.borrow_mut().remove(name);
@@ -161,8 +163,8 @@ impl Run {
         };
         let labelled = cordon.sets_label() && cordoned.form == Form::Whole;
         self.remember(&node.uid, !node.unschedulable, labelled);
-        for text in cordon.losses(&cordoned, unwritable) {
-            self.tell(EventKind::Degraded { text });
+        for loss in cordon.losses(&cordoned, unwritable) {
+            self.tell(EventKind::Warning(loss));
         }
         let plain = cordoned.form == Form::Plain;
         let annotation = (!plain).then(|| cordon.evacuation());

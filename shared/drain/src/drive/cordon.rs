@@ -6,7 +6,10 @@
 use k8s_openapi::jiff::Timestamp;
 use kube::{Error, api::PatchParams};
 use serde_json::{Value, json};
-use upkeep::lock::{Claim, Identity, LOCK, lease};
+use upkeep::{
+    hint::{Remark, remark, run},
+    lock::{Claim, Identity, LOCK, lease},
+};
 
 use super::patch::first_accepted;
 use crate::{
@@ -104,7 +107,7 @@ impl Cordon<'_> {
     }
 
     /// Warnings about what the server refused. `unwritable` is why no Lease can be written.
-    pub fn losses(&self, cordoned: &Cordoned, unwritable: Option<&str>) -> Vec<String> {
+    pub fn losses(&self, cordoned: &Cordoned, unwritable: Option<&str>) -> Vec<Remark> {
         let name = &self.node.name;
         let why = cordoned.refused.as_deref().unwrap_or_default();
         let label = (self.sets_label() && cordoned.form != Form::Whole)
@@ -115,17 +118,16 @@ impl Cordon<'_> {
             ", and --uncordon cannot undo an interrupted surge"
         };
         let plain = (cordoned.form == Form::Plain).then(|| {
-            format!(
+            let text: String = format!(
                 "evacuate can cordon node/{name} only without annotations, because the server refuses them: {why}. So \
-                 the node does not show who cordoned it and why{surge}. To undo the cordon later, run \
-                 '{}', then '{}', which removes only the \
-                 conditions",
-                commands::uncordon(name),
-                commands::restore(name)
-            )
+                 the node does not show who cordoned it and why{surge}"
+            );
+            let undo = run("to undo the cordon later", commands::uncordon(name));
+            remark(text, undo.then(run("remove the conditions", commands::restore(name))))
         });
         let unlocked = unwritable.map(|why| unlocked(why, cordoned.form));
-        plain.into_iter().chain(label).chain(unlocked).collect()
+        let others = label.into_iter().chain(unlocked).map(Remark::from);
+        plain.into_iter().chain(others).collect()
     }
 }
 

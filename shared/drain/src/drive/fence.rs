@@ -4,7 +4,7 @@
 use k8s_openapi::{api::core::v1 as core, jiff::Timestamp};
 use kube::{Error, ResourceExt as _, api::ListParams};
 use serde_json::json;
-use upkeep::node::unexplained;
+use upkeep::{hint, node::unexplained};
 
 use super::{
     Driver, Run,
@@ -110,10 +110,10 @@ impl Run {
             self.bare.borrow_mut().insert(name.to_owned());
             let text = format!(
                 "node/{name} is tainted without an annotation, because the server refuses it: {why}. If this run is \
-                 interrupted, the taint stays: '{}' removes it",
-                commands::untaint(name)
+                 interrupted, the taint stays"
             );
-            self.tell(EventKind::Degraded { text });
+            let step = hint::run("to remove it then", commands::untaint(name));
+            self.tell(EventKind::Warning(hint::remark(text, step)));
         }
         Ok(())
     }

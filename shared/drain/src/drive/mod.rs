@@ -202,7 +202,7 @@ impl Tasks {
             for (node, finding) in sandboxes::failing(&run.lists(), pods).await {
                 if run.explained.borrow_mut().insert(node) {
                     let hint = finding.hints.to_string();
-                    run.tell(EventKind::Warning(format!("{}; {hint}", finding.evidence)));
+                    run.tell(EventKind::Warning(format!("{}; {hint}", finding.evidence).into()));
                 }
             }
         });

@@ -23,7 +23,7 @@ use crate::{
 pub struct Probe {
     pub cordon: Result<Cordoned, KubeError>,
     /// Warnings about writes that the server refuses and the run would do without.
-    pub degraded: Vec<String>,
+    pub degraded: Vec<upkeep::hint::Remark>,
 }
 
 /// Sends the same patch as the run, as a dry run.

@@ -110,7 +110,7 @@ impl State {
     pub(super) fn complain(&mut self, text: &str) {
         if !self.is_lately(self.complained) {
             self.complained = Some(self.now);
-            self.tell(Note::Warning(format!("the API server is failing; retrying: {text}")));
+            self.warn(format!("the API server is failing; retrying: {text}"));
         }
     }
 
@@ -152,10 +152,10 @@ impl State {
     fn throttled(&mut self, key: &Key, reply: &Reply) {
         let until = self.jitter.again(reply, self.now, 0);
         if until > self.paused_until.saturating_add(1_000) {
-            self.tell(Note::Warning(format!(
+            self.warn(format!(
                 "the API server is throttling requests (429); retrying in {}s",
                 reply.pause() / 1_000
-            )));
+            ));
         }
         self.paused_until = self.paused_until.max(until);
         self.set(key, Progress::Planned);

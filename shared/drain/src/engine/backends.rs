@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use upkeep::ui::command;
-
 use super::{
     State,
     event::{Millis, Note},
@@ -165,10 +163,10 @@ impl State {
             return self.wake_at(until);
         }
         let why = format!(
-            "{} is not Ready on another node after {}, so the other pods stay; check '{}'",
+            "{} is not Ready on another node after {}, so the other pods stay; check its pods in namespace {}",
             first.title,
             human(patience),
-            command("kubectl get pods", ["-n", first.namespace()])
+            first.namespace()
         );
         for index in 0..self.nodes.len() {
             if !self.nodes[index].empty() {

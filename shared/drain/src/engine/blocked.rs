@@ -217,7 +217,10 @@ impl State {
         let tracked = uid.and_then(|u| self.tracked_budgets.get(u));
         let is_final = tracked
             .is_none_or(|tracked| matches!(tracked.shut.class, Some(Class::Never { .. } | Class::Managed { .. })));
-        let said_before = is_final && self.warned.remove(uid.unwrap_or(&key.uid));
+        let is_unchanged: bool = uid
+            .and_then(|uid| self.shut.remove(uid))
+            .is_some_and(|reason| reason == text);
+        let said_before = is_unchanged || is_final && self.warned.remove(uid.unwrap_or(&key.uid));
         let Some(entry) = self.pods.get_mut(key) else { return };
         let pod = entry.pod.reference();
         let told = match uid.and_then(|u| self.tracked_budgets.get_mut(u)) {

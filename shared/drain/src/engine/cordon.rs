@@ -97,7 +97,7 @@ impl State {
                 self.nodes[index].trouble = Some(reply.text());
             }
             Answer::Conflict | Answer::Refused => {
-                self.tell(Note::Warning(format!("node/{node} stays cordoned: {}", reply.text())));
+                self.warn(format!("node/{node} stays cordoned: {}", reply.text()));
             }
         }
     }
@@ -160,7 +160,7 @@ impl State {
                  powered off, re-run with --powered-off",
                 node.target.name
             );
-            self.tell(Note::Warning(text));
+            self.warn(text);
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::{
     PendingRequest, State,
-    event::{Command, Millis, Note, Outcome},
+    event::{Command, Millis, Outcome},
     nodes::Node,
     surge::Surge,
 };
@@ -118,7 +118,7 @@ impl State {
                 _ => continue,
             };
             let text = format!("cannot uncordon node/{}: {why}", node.target.name);
-            self.tell(Note::Warning(text));
+            self.warn(text);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The events that the engine takes in, and the commands that it returns. The driver translates both and decides
 //! nothing.
 
-use upkeep::report::ObjRef;
+use upkeep::{hint::Remark, report::ObjRef};
 
 use super::{
     Step,
@@ -90,12 +90,7 @@ pub enum EventKind {
         holder: Option<String>,
     },
     /// Something that the user should know, and on which nothing depends.
-    Warning(String),
-    /// The server refused an optional write.
-    Degraded {
-        /// What is missing now, and why.
-        text: String,
-    },
+    Warning(Remark),
     /// SIGINT or SIGTERM.
     Interrupt,
 }

@@ -159,11 +159,12 @@ impl State {
             return Progress::Left;
         }
         if let Some(why) = self.pods.came_back(pod) {
-            self.tell(Note::Warning(format!(
-                "pod {} came back to node/{} {why}; evacuate leaves it there",
-                pod.full_name(),
+            let workload: String = pod.workload().map_or_else(|| pod.full_name(), |name| name.to_string());
+            let text: String = format!(
+                "a pod of {workload} came back to node/{} {why}; evacuate leaves it there",
                 pod.node
-            )));
+            );
+            self.warn(text);
             return Progress::Returned;
         }
         let Some(reason) = verdict.refused() else {

@@ -50,7 +50,7 @@ pub mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use upkeep::ui::human_duration;
+use upkeep::{hint::Remark, ui::human_duration};
 
 use self::{
     budgets::TrackedBudgets,
@@ -136,10 +136,12 @@ pub struct State {
     unwatched: BTreeSet<&'static str>,
     /// Budgets and pods that preflight has already warned about.
     warned: BTreeSet<Uid>,
+    /// See [`Plan::shut`].
+    shut: BTreeMap<Uid, String>,
     /// See [`Plan::without_room`].
     without_room: BTreeSet<Uid>,
-    /// Failed optional writes that the user was told about.
-    unpublished: BTreeSet<String>,
+    /// The causes that the user was told about: see [`Note::cause`].
+    told: BTreeSet<String>,
     /// Set once the run ends: it then sends no new requests but those that undo its cordons.
     ending: Option<Ending>,
     finished: Option<Outcome>,
@@ -176,6 +178,7 @@ impl State {
             guards: plan.guards,
             before: plan.before,
             warned: plan.warned,
+            shut: plan.shut,
             without_room: plan.without_room,
             jitter: Jitter::new(settings.seed),
             settings,
@@ -234,8 +237,7 @@ impl State {
             EventKind::Snapshot { call, snapshot } => self.read::<surge::machine::Machine>(call, snapshot.as_deref()),
             EventKind::FenceSight { call, snapshot } => self.read::<fence::machine::Machine>(call, snapshot.as_ref()),
             EventKind::LockLost { node, holder } => self.lock_lost(&node, holder),
-            EventKind::Warning(text) => self.tell(Note::Warning(text)),
-            EventKind::Degraded { text } => self.degraded(&text),
+            EventKind::Warning(text) => self.warn(text),
             EventKind::Interrupt => self.end(Outcome::Interrupted),
         }
     }
@@ -297,9 +299,14 @@ impl State {
             note,
             Note::StepFailed { .. } | Note::NotDrained { .. } | Note::ReplacementsNotReady { .. }
         );
-        if !(ends_node && self.settings.is_part) {
+        let is_repeated: bool = note.cause().is_some_and(|cause| !self.told.insert(cause.to_owned()));
+        if !(is_repeated || ends_node && self.settings.is_part) {
             self.out.push(Command::Tell(note));
         }
+    }
+
+    fn warn(&mut self, remark: impl Into<Remark>) {
+        self.tell(Note::Warning(remark.into()));
     }
 
     fn wake_at(&mut self, at: Millis) {

@@ -249,9 +249,9 @@ impl State {
             Some(holder) => {
                 // The other run has taken over the taint as well.
                 node.leave_fence();
-                self.tell(Note::Warning(format!(
+                self.warn(format!(
                     "{holder} has taken over node/{name}; this run stops working on it"
-                )));
+                ));
                 "another run has taken it over"
             }
             None => "another user or controller removed the lock of this run",

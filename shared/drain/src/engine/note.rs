@@ -80,7 +80,7 @@ pub enum Note {
     /// A temporary problem with a pod; evacuate retries.
     Trouble { pod: ObjRef, text: String },
     /// A problem that affects the whole run.
-    Warning(String),
+    Warning(upkeep::hint::Remark),
     /// Evacuate gave the pod up.
     Failed { pod: ObjRef, text: String },
     /// The node is empty.
@@ -97,6 +97,20 @@ pub enum Note {
     },
     /// Evacuate gave the node up.
     NotDrained { node: String, text: String },
+}
+
+impl Note {
+    /// What many pods and many retries can have in common. A run reports it once, and its final table has each remaining pod.
+    /// `None`: the note is always reported.
+    pub fn cause(&self) -> Option<&str> {
+        match self {
+            Self::Warning(remark) => Some(&remark.text),
+            Self::Trouble { text, .. } | Self::Failed { text, .. } | Self::Blocked { budget: None, text, .. } => {
+                Some(text)
+            }
+            _ => None,
+        }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]

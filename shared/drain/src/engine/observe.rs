@@ -2,7 +2,7 @@
 
 use super::{
     State,
-    event::{Command, Note, Reply},
+    event::{Command, Reply},
     reply::Answer,
     states::NodeState,
 };
@@ -35,7 +35,7 @@ impl State {
     /// Reports once that a resource cannot be watched.
     pub(super) fn cannot_watch(&mut self, resource: &'static str, consequence: &str) {
         if self.unwatched.insert(resource) {
-            self.tell(Note::Warning(format!("cannot watch {resource}, so {consequence}")));
+            self.warn(format!("cannot watch {resource}, so {consequence}"));
         }
         (0..self.nodes.len()).for_each(|index| self.begin_draining(index));
     }

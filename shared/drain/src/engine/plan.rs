@@ -39,6 +39,8 @@ pub struct Plan {
     pub workloads: Workloads,
     /// Budgets that can never allow an eviction, and pods that several budgets match: preflight has warned about them.
     pub warned: BTreeSet<Uid>,
+    /// Budgets that had no disruptions left, each with the reason that preflight has reported.
+    pub shut: BTreeMap<Uid, String>,
     /// Budgets for whose replacements preflight has named the obstacle.
     pub without_room: BTreeSet<Uid>,
     /// Running pods per budget before anything was evicted.

@@ -5,7 +5,7 @@
 
 use super::{
     OwnCordon, PendingRequest, State,
-    event::{Command, Note, Outcome, Reply, Stage},
+    event::{Command, Outcome, Reply, Stage},
     reply::Answer,
 };
 
@@ -29,21 +29,14 @@ impl State {
 
     pub(super) fn published(&mut self, index: usize, reply: &Reply) {
         if reply.answer() == Answer::Refused {
-            reply.text().lines().for_each(|line| self.degraded(line));
+            reply.text().lines().for_each(|line| self.warn(line));
         }
         self.publish_next(index);
     }
 
-    /// Reports once that an optional write has failed.
-    pub(super) fn degraded(&mut self, text: &str) {
-        if self.unpublished.insert(text.to_owned()) {
-            self.tell(Note::Warning(text.to_owned()));
-        }
-    }
-
     /// All selected pods have left the node. If other pods stay, it must not be reported as empty.
     pub(super) fn publish_drained(&mut self, index: usize) {
-        let text = format!("{} gone", self.gone_from(index));
+        let text = format!("{} removed", self.gone_from(index));
         let stage = match self.why_partial(index) {
             None => Stage::Drained { text },
             Some(why) => Stage::Partial {
@@ -62,7 +55,7 @@ impl State {
         // If the cordon is removed, the conditions are removed with it.
         let undone =
             node.own_cordon == OwnCordon::Yes && (outcome == Outcome::Refused || self.ending.is_some_and(|e| e.undo));
-        let text = format!("{} gone; {why}", self.gone_from(index));
+        let text = format!("{} removed; {why}", self.gone_from(index));
         self.publish(index, Stage::Stopped { text, undone });
     }
 

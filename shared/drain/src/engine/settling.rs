@@ -35,10 +35,10 @@ impl State {
             return;
         };
         if volumes.is_none() {
-            self.tell(Note::Warning(format!(
+            self.warn(format!(
                 "cannot determine whether the volumes of node/{name} are detached: you are not allowed to list \
                  volumeattachments.storage.k8s.io"
-            )));
+            ));
         }
         let wanted = self.volumes_of(index);
         let volumes = volumes.into_iter().flatten().filter(|v| wanted.contains(v));

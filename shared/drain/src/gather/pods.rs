@@ -38,9 +38,9 @@ pub async fn of_targets(lists: &Lists, nodes: &[String]) -> Result<Facts> {
         if status(&error).is_none_or(|status| status.code != 403) {
             return explained;
         }
-        explained.hint(format!(
-            "evacuate must list the pods of a node in all namespaces; check with: {}",
-            command("kubectl auth can-i list pods -A", [])
+        explained.hint(upkeep::hint::run(
+            "evacuate must list the pods of a node in all namespaces; to check that you can",
+            command("kubectl auth can-i list pods -A", []),
         ))
     })?;
     Ok(Facts {

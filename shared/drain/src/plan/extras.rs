@@ -108,7 +108,7 @@ impl Plan {
             .preview
             .shown()
             .filter(|finding| finding.severity == Severity::Warning || finding.id == "only-replica");
-        warnings.map(render::sentence).collect()
+        warnings.map(render::findings::sentence).collect()
     }
 
     /// Shows the dangers of the flags, for a caller that asks only one question.

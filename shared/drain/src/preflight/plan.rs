@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use upkeep::client::Feature;
 
 use super::{
-    budgets::{BudgetPlan, When},
+    budgets::{BudgetPlan, When, why_shut},
     preview::{PodPlan, Preview, left_out_of},
 };
 use crate::{
@@ -69,6 +69,13 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
     });
     let is_final = |plan: &&BudgetPlan| matches!(plan.class, Class::Never { .. } | Class::Managed { .. });
     let closed = preview.budgets.iter().filter(is_final).map(|b| b.budget.uid.clone());
+    let shut = preview
+        .budgets
+        .iter()
+        .filter_map(|BudgetPlan { budget, class, .. }| match class {
+            Class::Shut { holders, short } => Some((budget.uid.clone(), why_shut(budget, holders, short, facts))),
+            _ => None,
+        });
     let overlaps = |plan: &&PodPlan| plan.when == When::Blocked && plan.budget.is_none();
     let overlapping = preview.going().filter(overlaps).map(|p| p.pod.uid.clone());
     let is_lost = |plan: &&PodPlan| plan.fit.as_ref().is_some_and(|fit| fit.impossible().is_some());
@@ -80,6 +87,7 @@ pub fn plan(facts: &Facts, settings: &Settings, preview: &Preview) -> Plan {
         needs_budgets: !preview.budgets.is_empty(),
         workloads: facts.workloads.clone(),
         warned: closed.chain(overlapping).collect(),
+        shut: shut.collect(),
         without_room: without_room.map(|budget| budget.uid.clone()).collect(),
         baseline: baseline.collect(),
         before: existing(facts, preview),

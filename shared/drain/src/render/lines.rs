@@ -6,6 +6,7 @@ use std::{
 };
 
 use upkeep::{
+    finding::Severity,
     hint::run,
     report::ObjRef,
     ui::{Ui, command, escape},
@@ -167,7 +168,7 @@ pub fn talk(ui: &Ui, quiet: bool, note: &Note) {
             ));
         }
         Note::Trouble { pod, text } => ui.warning(&format!("pod {}: {}", short(pod), escape(text))),
-        Note::Warning(text) => ui.warning(&escape(text)),
+        Note::Warning(remark) => ui.remark(Severity::Warning, remark),
         Note::Failed { pod, text } => error(format!("cannot evict pod {}", short(pod)), text),
         Note::ReplacementsNotReady { node, text } => {
             error(

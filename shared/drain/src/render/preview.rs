@@ -1,18 +1,15 @@
 //! The preview: what will happen to each pod, then budgets and findings.
 
-use upkeep::{
-    finding::{Finding, Severity},
-    ui::{Styles, Ui, escape, human_duration, plural},
-};
+use upkeep::ui::{Styles, Ui, escape, human_duration, plural};
 
-use super::{sentence, short};
+use super::{findings, short};
 use crate::{
     engine::backends::Order,
     preflight::{
         budgets::{BudgetPlan, When},
         preview::{PodPlan, Preview},
     },
-    rules::options::Verb,
+    rules::{options::Verb, pdb::Class},
 };
 
 /// Prints the whole preview to stderr.
@@ -43,7 +40,9 @@ pub fn show(ui: &Ui, preview: &Preview) {
             ui.status(&ui.status_table(&["NAMESPACE", "POD", "ACTION", "BUDGET", "GRACE", "ROOM"], rows));
         }
     }
-    for BudgetPlan { budget, needed, .. } in &preview.budgets {
+    // Each other budget has a finding, which says more.
+    let open = preview.budgets.iter().filter(|plan| plan.class == Class::Open);
+    for BudgetPlan { budget, needed, .. } in open {
         ui.paragraph(&format!(
             "{} ({}) {}: it allows {} now, and this run needs {needed}",
             styles.bold(&escape(&format!("budget/{}", short(&budget.reference())))),
@@ -52,7 +51,7 @@ pub fn show(ui: &Ui, preview: &Preview) {
             plural(usize::try_from(budget.allowed).unwrap_or(0), "disruption"),
         ));
     }
-    findings(ui, preview.shown());
+    findings::show(ui, preview.shown());
 }
 
 fn leaving(going: usize, stuck: usize) -> String {
@@ -101,19 +100,4 @@ fn row(plan: &PodPlan, order: &Order, styles: &Styles) -> Vec<String> {
             .map(|f| f.in_short())
             .unwrap_or_default(),
     ]
-}
-
-/// Prints findings to stderr, each with its hint.
-pub fn findings<'a>(ui: &Ui, findings: impl IntoIterator<Item = &'a Finding>) {
-    for finding in findings {
-        let severity = match finding.id {
-            // kubectl prints this one as a warning.
-            "daemonset" => Severity::Warning,
-            _ => finding.severity,
-        };
-        ui.paragraph(&ui.styles().labelled(severity, &escape(&sentence(finding))));
-        if !finding.hints.is_empty() {
-            ui.hint(&finding.hints);
-        }
-    }
 }

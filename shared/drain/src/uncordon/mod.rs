@@ -76,13 +76,17 @@ pub async fn run(options: &Options, ui: &Ui, connection: &Connection, locks: &Lo
     }
     bench.leave(&doubtful(options, ui, &bench.nodes)?);
     if bench.is_over() {
-        let error = bench.refused();
-        return Err(error
-            .next_run(match options.names.len() {
-                1 => "re-run with --yes to restore it anyway",
-                _ => "re-run with --yes to restore them anyway, or name only one node in each command",
-            })
-            .hint(rerun(["--yes"])));
+        // On a terminal, the doubts stand above the question.
+        let error: Error = if ui.is_stdin_tty() && holders.words.is_empty() {
+            refusal()
+        } else {
+            bench.refused()
+        };
+        let what: &str = match options.names.len() {
+            1 => "to restore it anyway",
+            _ => "name only one node in each command, or restore them all anyway",
+        };
+        return Err(error.next_run(upkeep::hint::run(what, rerun(["--yes"]))));
     }
     // Surges are undone first: while a Deployment has surplus pods, its pods on these nodes are the ones to be deleted.
     let surges = surges::undo(connection, ui, &bench.nodes, &claims, locks, options).await?;
@@ -154,10 +158,13 @@ impl Bench {
     }
 
     fn refused(&self) -> Error {
-        let error = Error::refused("refused to restore the nodes").unchanged();
         let reasons = self.left.iter().filter_map(|row| row.reason.as_ref());
-        reasons.fold(error, Error::caused_by)
+        reasons.fold(refusal(), Error::caused_by)
     }
+}
+
+fn refusal() -> Error {
+    Error::refused("refused to restore the nodes").unchanged()
 }
 
 /// The nodes that no run of this user is known to have changed, unless the user confirms them. A single named node needs

@@ -4,13 +4,15 @@ use std::time::Instant;
 
 use jiff::Timestamp;
 use kube::Api;
-use upkeep::client::Connection;
+use upkeep::{
+    client::Connection,
+    hint::{Hints, run, say},
+};
 
 use super::{FORWARDED_REQUEST, MAX_PODS, last_look};
 use crate::{
     decide::{ROLE, ssh_command},
-    facts::NO_PODS,
-    facts::{AccessError, Facts, LastLook},
+    facts::{AccessError, Facts, LastLook, NO_PODS},
     gather::{Clients, Collector, kubernetes},
 };
 
@@ -73,28 +75,22 @@ pub fn reason(connection: &Connection, error: &kube::Error) -> String {
 }
 
 /// An API server whose etcd has no quorum returns timeouts or Forbidden.
-fn hint(server: &str, error: &kube::Error, last: Option<&LastLook>, now: Timestamp) -> String {
-    let flags = match last {
-        Some(last) => format!(
+fn hint(server: &str, error: &kube::Error, last: Option<&LastLook>, now: Timestamp) -> Hints {
+    let step: Hints = match last {
+        Some(last) => say(format!(
             "re-run with --ssh --sudo, which connects to {} (seen {} ago)",
             last.names(),
             last.age(now)
-        ),
+        )),
         None if is_default(server) => {
-            return format!(
-                "{NAME_A_KUBECONFIG}; on a control plane node, run '{}'",
-                ssh_command(&[])
-            );
+            return say(NAME_A_KUBECONFIG).and(run("on a control plane node", ssh_command(&[])));
         }
-        None => format!(
-            "'{}' tries the host of the API server; behind a load balancer, re-run with --sudo --ssh-host=NODE=ADDRESS for each \
-             control plane node",
-            ssh_command(&[])
-        ),
+        None => run("to try the host of the API server", ssh_command(&[]))
+            .and("behind a load balancer, add --ssh-host=NODE=ADDRESS for each control plane node"),
     };
-    let by_ssh = format!("if etcd has no quorum, the API server fails like this: query etcd by SSH: {flags}");
+    let by_ssh: Hints = say("if etcd has no quorum, the API server fails like this, so query etcd by SSH").and(step);
     match upkeep::error::status(error).is_some_and(|status| status.code == 403) {
-        true => format!("{ROLE}; {by_ssh}"),
+        true => say(ROLE).and(by_ssh),
         false => by_ssh,
     }
 }

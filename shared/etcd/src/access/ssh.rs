@@ -194,7 +194,10 @@ cd /etc/kubernetes && { [ -d pki/etcd ] || [ -f scheduler.conf ]; } && grep -qF 
                     self.add_this_node().await;
                 }
                 let (nodes, hint) = self.without_api_server(facts.last_look.as_ref(), began);
-                facts.access_errors.push(AccessError { reason, hint });
+                facts.access_errors.push(AccessError {
+                    reason,
+                    hint: hint.into(),
+                });
                 nodes
             }
         };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use upkeep::{
     Error, Exit, Result,
     error::status,
-    hint::as_root,
+    hint::{Remark, as_root},
     ssh::Host,
     ui::{command, escape, given_flags, list},
 };
@@ -67,9 +67,11 @@ impl Runner<'_> {
         }
         let diagnosis = &self.observation.diagnosis;
         let has_failed = self.operation.leaves_problems(diagnosis, &self.cluster());
-        self.plan
-            .notes
-            .extend(self.operation.unchecked(&self.observation.facts, diagnosis));
+        self.plan.notes.extend(
+            self.operation
+                .unchecked(&self.observation.facts, diagnosis)
+                .map(Remark::from),
+        );
         let is_idle: bool = !self.run.has_begun() && !has_failed && rest.causes().is_empty();
         // The kubeconfig of the user can be the one thing that is broken.
         if is_idle && !self.operation.is_recovery() {
@@ -77,7 +79,10 @@ impl Runner<'_> {
         }
         self.ui.data(&render::verdict(diagnosis));
         let has_hints: bool = (self.operation.is_recovery() || has_failed) && self.show_findings();
-        self.plan.notes.iter().for_each(|note| self.ui.note(&escape(note)));
+        self.plan
+            .notes
+            .iter()
+            .for_each(|note| self.ui.remark(Severity::Info, note));
         if has_failed && !self.observation.facts.lacks_etcd() {
             let error: Error = rest.reworded(|_| "etcd has problems that this command does not repair".to_owned());
             Err(if has_hints {
@@ -221,10 +226,9 @@ impl Runner<'_> {
             .distribution()
             .map_or(ADMIN, |bundle| bundle.admin_kubeconfig);
         let Some(connection) = self.access.reconnect(self.ui).await else {
-            self.ui.note(&format!(
-                "you have no kubeconfig; {}",
-                as_root("on these nodes", format!("export KUBECONFIG={admin}"))
-            ));
+            self.ui.note("you have no kubeconfig");
+            self.ui
+                .hint(as_root("on these nodes", format!("export KUBECONFIG={admin}")));
             return rest;
         };
         // A load balancer needs a moment.
@@ -260,7 +264,7 @@ impl Runner<'_> {
         self.ui
             .warning(&format!("{why}; this gives your user the certificate of {name}:"));
         self.ui.status(&format!("  {line}"));
-        self.plan.notes.push(format!("{why}: {line}"));
+        self.plan.notes.push(format!("{why}: {line}").into());
         if is_accepted {
             return rest;
         }

@@ -151,23 +151,30 @@ pub fn start(layout: Layout, node: &str) -> Hints {
 }
 
 /// The steps of a restore by hand. `name` and `peer_url` are those of the member that gets the data.
-pub fn restore(layout: Layout, name: &str, peer_url: &str, data: Option<&str>) -> Vec<String> {
+pub fn restore(layout: Layout, name: &str, peer_url: &str, data: Option<&str>) -> Vec<Hints> {
     let Some(installer) = layout.installer() else {
-        return vec!["to restore, follow the guide of the tool that installed etcd, or https://etcd.io/docs/v3.6/op-guide/recovery/".to_owned()];
+        return vec!["to restore, follow the guide of the tool that installed etcd, or https://etcd.io/docs/v3.6/op-guide/recovery/".into()];
     };
     let (unit, name, peer_url) = (installer.unit, quoted(name), quoted(peer_url));
     let data = quoted(data.unwrap_or("/var/lib/etcd"));
-    let by_hand: [String; 3] = [
-        format!("1. on all members: 'systemctl stop {unit} && mv -T {data} {data}.old'"),
-        format!(
-            "2. on the node of {name}, with the snapshot in FILE: 'etcdutl snapshot restore FILE --data-dir={data} --name={name} --initial-cluster={name}={peer_url} --initial-advertise-peer-urls={peer_url} --initial-cluster-token=restored-$(date +%s) --bump-revision=1000000000 --mark-compacted && chown -R --reference={data}.old {data} && systemctl start {unit}'"
+    let by_hand: [Hints; 3] = [
+        as_root(
+            "in step 1, on all members",
+            format!("systemctl stop {unit} && mv -T {data} {data}.old"),
         ),
-        format!(
-            "3. for each other member: '{}'",
-            super::own_command(&["add", "NAME", "PEER-URL"])
+        as_root(
+            format!("in step 2, on the node of {name}, with the snapshot in FILE"),
+            format!(
+                "etcdutl snapshot restore FILE --data-dir={data} --name={name} --initial-cluster={name}={peer_url} --initial-advertise-peer-urls={peer_url} --initial-cluster-token=restored-$(date +%s) --bump-revision=1000000000 --mark-compacted && chown -R --reference={data}.old {data} && systemctl start {unit}"
+            ),
+        ),
+        run(
+            "in step 3, for each other member",
+            super::own_command(&["add", "NAME", "PEER-URL"]),
         ),
     ];
-    let of_installer: Option<String> = by_playbook(layout, Job::RestoreEtcd)
-        .map(|how| format!("{how}, with the lost members in the group broken_etcd, and for a snapshot -e etcd_snapshot=FILE; or by hand:"));
+    let of_installer: Option<Hints> = by_playbook(layout, Job::RestoreEtcd).map(|how| {
+        how.and("put the lost members in the group broken_etcd, and add -e etcd_snapshot=FILE for a snapshot; or restore by hand:")
+    });
     of_installer.into_iter().chain(by_hand).collect()
 }

@@ -109,5 +109,5 @@ pub struct AccessError {
     /// The request and its error.
     pub reason: String,
     /// What to do about it. Can be empty.
-    pub hint: String,
+    pub hint: upkeep::hint::Hints,
 }

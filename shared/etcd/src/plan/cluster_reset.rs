@@ -1,7 +1,7 @@
 //! The commands with which k3s and RKE2 restore their etcd: one server becomes the only member, and the others join it.
 
 use upkeep::{
-    hint::{as_root, on_node, on_nodes},
+    hint::{Hints, as_root, on_node, on_nodes, say},
     installer::Bundle,
     ui::quoted,
 };
@@ -10,10 +10,6 @@ use super::{Cluster, cluster::Peer};
 
 /// Where the user puts a snapshot.
 const COPY: &str = "/root/restore.db";
-
-pub(super) fn on_each(nodes: &[String], line: &str) -> String {
-    on_nodes(nodes, line).to_string()
-}
 
 impl Cluster {
     /// The nodes of members that SSH has not read. k3s and RKE2 do not name a member as its node.
@@ -25,34 +21,34 @@ impl Cluster {
     }
 
     /// `best` keeps its data, unless there is a `snapshot`.
-    pub(super) fn reset_steps(&self, bundle: &Bundle, best: Option<&Peer>, snapshot: Option<&str>) -> Vec<String> {
+    pub(super) fn reset_steps(&self, bundle: &Bundle, best: Option<&Peer>, snapshot: Option<&str>) -> Vec<Hints> {
         let of_member = |peer: &Peer| self.node_of(peer).map(|node| node.name.clone()).or(peer.node.clone());
         let read: Vec<String> = self.nodes.iter().map(|node| node.name.clone()).collect();
         let any = || snapshot.and(read.first().cloned());
         let first: String = best.and_then(of_member).or_else(any).unwrap_or("NODE".to_owned());
         let address: &str = self.addresses.get(&first).map_or("ADDRESS", String::as_str);
-        let mut steps: Vec<String> =
-            Vec::from_iter(snapshot.map(|file| format!("copy {file} to {COPY} on node {first}")));
+        let mut steps: Vec<Hints> =
+            Vec::from_iter(snapshot.map(|file| say(format!("copy {file} to {COPY} on node {first}"))));
         steps.push(match read.is_empty() {
-            true => as_root("on each server", bundle.stop).to_string(),
-            false => on_each(&read, bundle.stop),
+            true => as_root("on each server", bundle.stop),
+            false => on_nodes(&read, bundle.stop),
         });
-        steps.push(format!(
-            "with the flags of its unit, if it has any; {}",
-            on_node(&first, reset(bundle, snapshot.is_some()))
-        ));
+        steps.push(
+            on_node(&first, reset(bundle, snapshot.is_some())).prefixed("with the flags of its unit, if it has any"),
+        );
         let others: Vec<String> = read.into_iter().filter(|name| *name != first).collect();
         let join: String = join(bundle, address);
         steps.push(match others.is_empty() {
             true => as_root(
                 "on each other server when it is back",
                 format!("{}; {join}", bundle.stop),
-            )
-            .to_string(),
-            false => on_each(&others, &join),
+            ),
+            false => on_nodes(&others, &join),
         });
-        let numbered = steps.iter().zip(1..);
-        numbered.map(|(step, number)| format!("{number}. {step}")).collect()
+        let numbered = steps.into_iter().zip(1..);
+        numbered
+            .map(|(step, number)| step.prefixed(format!("in step {number}")))
+            .collect()
     }
 }
 

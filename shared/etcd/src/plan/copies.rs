@@ -2,7 +2,11 @@
 
 use std::{cmp::Reverse, fmt, time::Duration};
 
-use upkeep::{Error, Result, hint::on_node, ui::human_duration};
+use upkeep::{
+    Error, Result,
+    hint::{Hints, on_node, run, say},
+    ui::human_duration,
+};
 use upkeep_node::health::methods::is_plain;
 
 use super::{Cluster, Node};
@@ -184,20 +188,19 @@ pub fn with_spares(cluster: &Cluster, error: &Error) -> Option<Error> {
         )
     });
     // Only a snapshot ends with a checksum.
-    let step: String = if size % 512 == 32 {
+    let step: Hints = if size % 512 == 32 {
         let restore: String = own_command(&["recover", "--from=etcd-copy.db"]);
-        format!(
-            "to restore the first one, which loses all later writes: '(umask 077 && {login}cat {path} >etcd-copy.db) && {restore}'"
+        run(
+            "to restore the first one, which loses all later writes",
+            format!("(umask 077 && {login}cat {path} >etcd-copy.db) && {restore}"),
         )
     } else {
         let snap: String = cluster.nodes.iter().find(|own| own.name == *node)?.local.snap();
         let line: String =
             format!("f={snap}/db; mv $f $f.damaged.$(date +%s) && cp -p {path} $f && systemctl restart kubelet");
-        let again: String = own_command(&["recover"]);
-        format!(
-            "with the first one, etcd can replay its log; {}; then run '{again}'",
-            on_node(node, &line)
-        )
+        say("with the first one, etcd can replay its log")
+            .and(on_node(node, &line))
+            .then(run("", own_command(&["recover"])))
     };
     Some(lines.fold(error.clone(), Error::caused_by).hint(step))
 }

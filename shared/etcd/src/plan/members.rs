@@ -1,6 +1,10 @@
 //! Changes of the member list. Only members that are known to work count, unlike in the rules of etcd itself.
 
-use upkeep::{Error, Result, endpoint::MOVE_IT, hint::as_root};
+use upkeep::{
+    Error, Result,
+    endpoint::MOVE_IT,
+    hint::{Hints, as_root, remark, run},
+};
 
 use super::{
     Action, Planner, Task,
@@ -25,7 +29,7 @@ impl Planner<'_> {
             .ok_or_else(|| refusal("etcd has no leader"))?
             .clone();
         if to.map_or(leader.id() != from, |to| leader.id() == to) {
-            self.plan.notes.push(format!("{} is the leader", leader.name));
+            self.plan.notes.push(format!("{} is the leader", leader.name).into());
             return Ok(());
         }
         if !leader.answers {
@@ -158,7 +162,10 @@ impl Planner<'_> {
             self.start(new, peer.id())?
         };
         if stays_learner {
-            self.plan.notes.extend(hints);
+            let text: String = format!("{} has not started yet", new.name);
+            self.plan
+                .notes
+                .extend((!hints.is_empty()).then(|| remark(text, Hints::from_iter(hints))));
             return Ok(());
         }
         if !peer.votes && !peer.is_in_sync() {
@@ -185,13 +192,9 @@ impl Planner<'_> {
         self.plan.steps.pop();
         let print = "kubeadm token create --print-join-command --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)";
         let hints = vec![
-            format!(
-                "{}; run its output on {}",
-                as_root("on a control plane node", print),
-                new.name
-            ),
-            "kubeadm needs an empty data directory of etcd there: move old data to another folder".to_owned(),
-            "to start etcd without kubeadm, first run add with --learner".to_owned(),
+            as_root("on a control plane node", print).and(format!("run its output on {}", new.name)),
+            "kubeadm needs an empty data directory of etcd there: move old data to another folder".into(),
+            "to start etcd without kubeadm, first run add with --learner".into(),
         ];
         self.push(
             &new.name,
@@ -279,7 +282,7 @@ impl Planner<'_> {
     }
 
     /// Starts a learner on its kubeadm node. Otherwise it returns how the user starts it.
-    fn start(&mut self, new: &Joiner, id: Id) -> Result<Vec<String>> {
+    fn start(&mut self, new: &Joiner, id: Id) -> Result<Vec<Hints>> {
         let entries = self.cluster.members.iter().flat_map(|peer| {
             let name = if peer.id() == id { &new.name } else { &peer.name };
             peer.member.peer_urls.iter().map(move |url| format!("{name}={url}"))
@@ -289,14 +292,17 @@ impl Planner<'_> {
             "--initial-cluster-state=existing".to_owned(),
         ];
         let Some(node) = self.cluster.node_at(&new.url).cloned() else {
-            let mut hints = vec![format!(
-                "start etcd with an empty data directory and these flags: '--name={} --initial-advertise-peer-urls={} {}'",
-                new.name,
-                new.url,
-                flags.join(" ")
+            let mut hints = vec![run(
+                "start etcd with an empty data directory and these flags",
+                format!(
+                    "--name={} --initial-advertise-peer-urls={} {}",
+                    new.name,
+                    new.url,
+                    flags.join(" ")
+                ),
             )];
             if self.cluster.layout == Layout::Kubeadm {
-                hints.push("on a node that still has its manifest, this command does it with --ssh --sudo".to_owned());
+                hints.push("on a node that still has its manifest, this command does it with --ssh --sudo".into());
             }
             return Ok(hints);
         };
@@ -410,10 +416,13 @@ impl Planner<'_> {
         let Some(old) = old.and_then(|id| self.cluster.get(id)).cloned() else {
             self.add(new, false)?;
             if self.history.steps.is_empty() && self.plan.steps.is_empty() {
-                self.plan.notes.push(format!(
-                    "{} is a healthy voter; to give it new data anyway, remove it and add it again",
-                    new.name
-                ));
+                self.plan.notes.push(
+                    format!(
+                        "{} is a healthy voter; to give it new data anyway, remove it and add it again",
+                        new.name
+                    )
+                    .into(),
+                );
             }
             return Ok(());
         };

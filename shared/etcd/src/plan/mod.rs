@@ -28,7 +28,7 @@ mod unread;
 
 use std::{ops::RangeInclusive, time::Duration};
 
-use upkeep::{Error, Result};
+use upkeep::{Error, Result, hint::Remark};
 use upkeep_node::health::{Link, Repair, Swap};
 
 pub use self::{
@@ -45,7 +45,7 @@ pub struct Plan {
     pub steps: Vec<Step>,
     pub warnings: Vec<String>,
     /// For the end: why there was nothing to do, or what the user does next.
-    pub notes: Vec<String>,
+    pub notes: Vec<Remark>,
     /// What it cannot repair. Then the exit code is 4.
     pub left: Vec<String>,
 }

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    hint::{remark, run},
+};
 use upkeep_node::health::Link;
 
 use super::{
@@ -85,12 +88,9 @@ impl Planner<'_> {
             } else {
                 self.cluster.no_access()
             };
-            return Err(self
-                .plan
-                .left
-                .iter()
-                .chain(&self.plan.notes)
-                .fold(error, Error::caused_by));
+            let error: Error = self.plan.left.iter().fold(error, Error::caused_by);
+            let notes = self.plan.notes.iter();
+            return Err(notes.fold(error, |error, note| error.caused_by(&note.text).hint(&note.hints)));
         }
         self.start_control_plane(false);
         if self
@@ -201,7 +201,7 @@ impl Planner<'_> {
         if let Some(why) = node.why_not_start() {
             self.plan
                 .notes
-                .push(format!("etcd is not started on node {}: {why}", node.name));
+                .push(format!("etcd is not started on node {}: {why}", node.name).into());
             return false;
         }
 
@@ -258,9 +258,9 @@ impl Planner<'_> {
             .filter(|peer| peer.life == Life::Failed && self.cluster.owner.is_none() && !self.cluster.is_unread(peer))
         {
             let command = own_command(&["replace", &peer.name, &peer.name]);
-            self.plan.notes.push(format!(
-                "if {} cannot start with its data, replace it: '{command}'",
-                peer.name
+            self.plan.notes.push(remark(
+                format!("the member {} has failed", peer.name),
+                run("if it cannot start with its data, replace it", command),
             ));
         }
     }

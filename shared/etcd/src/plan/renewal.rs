@@ -21,9 +21,9 @@ impl Planner<'_> {
             }
         }
         if has_other_etcd {
-            self.plan.notes.push(format!(
-                "the certificates of etcd and its clients stay, because kubeadm has not issued them; none expires within 30 days. To renew them, {}",
-                advice::certificates(self.cluster.layout)
+            self.plan.notes.push(upkeep::hint::remark(
+                "the certificates of etcd and its clients stay, because kubeadm has not issued them; none expires within 30 days",
+                advice::certificates(self.cluster.layout).prefixed("to renew them")
             ));
         }
     }

@@ -1,6 +1,9 @@
 //! `recover --from`: stops all members, gives one the data, and lets the others join it as learners.
 
-use upkeep::{Error, Result};
+use upkeep::{
+    Error, Result,
+    hint::{remark, run},
+};
 
 use super::{
     Action, Node, Planner, Task,
@@ -39,7 +42,12 @@ impl Planner<'_> {
             self.check_kubelet(node)?;
             self.start_runtime(node);
         }
-        let rejoin = |name: &String| format!("when the machine of {name} is back: '{}'", rejoin_command(name));
+        let rejoin = |name: &String| {
+            remark(
+                format!("{name} is no longer a member"),
+                run("when its machine is back", rejoin_command(name)),
+            )
+        };
         self.plan.notes.extend(restoring.others.iter().map(rejoin));
         let is_restored =
             first.local.has_data() && first.has_file(first.local.data(), &format!("member-before-{}", record.token));
@@ -84,7 +92,7 @@ impl Planner<'_> {
         if record.bump == 0 {
             self.once(first, Task::RestartWatchers);
             self.plan.warnings.push("no tool on the node can raise the revision, so all that watches the API has to restart; --etcdutl=FILE (3.5.10 or later) avoids that".to_owned());
-            self.plan.notes.push("restart the other pods that watch the API, which keep their old view: the agents of the pod network, ingress controllers, storage drivers and operators".to_owned());
+            self.plan.notes.push("restart the other pods that watch the API, which keep their old view: the agents of the pod network, ingress controllers, storage drivers and operators".into());
         }
         self.test_write();
         for node in nodes

@@ -167,13 +167,13 @@ fn stopped_voter<'a>(cluster: &'a Cluster, from: &str, stored: &[Member]) -> Res
 
 /// The member whose data are restored.
 fn survivor<'a>(cluster: &'a Cluster, from: &str, warnings: &mut Vec<String>) -> Result<&'a Peer> {
-    let recover = format!("run '{}'", own_command(&["recover"]));
+    let recover = upkeep::hint::run("", own_command(&["recover"]));
     cluster.check_one_cluster()?;
     if !cluster.has_list {
         let error = Error::refused(format!(
             "{from:?} is no file, and no member returns the member list: it could be a learner"
         ));
-        return Err(error.hint(format!("to start the survivors, {recover}")));
+        return Err(error.hint(recover.prefixed("to start the survivors")));
     }
     let peer = cluster
         .find(from)
@@ -184,7 +184,7 @@ fn survivor<'a>(cluster: &'a Cluster, from: &str, warnings: &mut Vec<String>) ->
     if !peer.votes {
         return Err(
             Error::refused(format!("{} is a learner: it can lack confirmed writes", peer.name))
-                .hint(format!("to rank the survivors, {recover}")),
+                .hint(recover.prefixed("to rank the survivors")),
         );
     }
     if !cluster

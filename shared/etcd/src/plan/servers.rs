@@ -3,7 +3,7 @@
 use upkeep::{Error, Exit, Result, installer::K3S};
 use upkeep_node::health::{Fault, Link, Outlook, Repair};
 
-use super::{Node, Planner, Task, cluster_reset::on_each};
+use super::{Node, Planner, Task};
 use crate::metrics::Alarm;
 
 impl Planner<'_> {
@@ -12,7 +12,7 @@ impl Planner<'_> {
         if renews {
             let names: Vec<String> = servers.iter().map(|node| node.name.clone()).collect();
             return Err(Error::refused("k3s issues its certificates itself")
-                .hint(format!("one after another, {}", on_each(&names, &K3S.renewal(None))))
+                .hint(upkeep::hint::on_nodes(&names, K3S.renewal(None)).prefixed("one after another"))
                 .hint(format!(
                     "an agent gets new ones at each start of its unit {}",
                     K3S.agent_unit

@@ -24,7 +24,7 @@ impl Planner<'_> {
             }
             if let Some(why) = node.why_not_start() {
                 let note = format!("etcd is not started on node {}: {why}", node.name);
-                self.plan.notes.extend((!node.local.is_running).then_some(note));
+                self.plan.notes.extend((!node.local.is_running).then_some(note.into()));
                 continue;
             }
             let unit: String = ETCD_SERVICE.unit.to_owned();

@@ -1,6 +1,10 @@
 //! Defragmentation, and the way out of a full database.
 
-use upkeep::{Error, Result, ui::human_bytes};
+use upkeep::{
+    Error, Result,
+    hint::{remark, run},
+    ui::human_bytes,
+};
 
 use super::{Action, Planner, cluster::Peer, refusal};
 use crate::{Id, decide::own_command, quorum::Margin};
@@ -22,7 +26,7 @@ impl Planner<'_> {
             if !peer.votes {
                 self.plan
                     .notes
-                    .push(format!("{} is left out: etcd does not defragment a learner", peer.name));
+                    .push(format!("{} is left out: etcd does not defragment a learner", peer.name).into());
             } else if !peer.answers || !peer.works() {
                 let error = refusal(format!(
                     "cannot defragment {}: it does not answer, or is not healthy",
@@ -30,12 +34,15 @@ impl Planner<'_> {
                 ));
                 return Err(error.hint("to defragment only another member, name it"));
             } else if free < LITTLE.max(peer.size / 10) {
-                self.plan.notes.push(format!(
-                    "{} needs no defragmentation: {} of {} are free space",
-                    peer.name,
-                    human_bytes(free),
-                    human_bytes(peer.size)
-                ));
+                self.plan.notes.push(
+                    format!(
+                        "{} needs no defragmentation: {} of {} are free space",
+                        peer.name,
+                        human_bytes(free),
+                        human_bytes(peer.size)
+                    )
+                    .into(),
+                );
             } else {
                 let now = self.cluster.margin();
                 match now.voters {
@@ -55,11 +62,9 @@ impl Planner<'_> {
             }
         }
         if !self.cluster.alarms.is_empty() {
-            self.plan.notes.push(format!(
-                "an alarm is still active: run '{}'; if live data fill the quota, '{}' shows them",
-                own_command(&["recover"]),
-                own_command(&["usage"])
-            ));
+            let steps = run("to clear it", own_command(&["recover"]))
+                .and(run("if live data fill the quota, list them", own_command(&["usage"])));
+            self.plan.notes.push(remark("an alarm is still active", steps));
         }
         Ok(())
     }

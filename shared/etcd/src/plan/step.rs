@@ -54,7 +54,7 @@ pub enum Action {
     /// `until` follows the name: `has started`.
     Wait {
         until: &'static str,
-        hints: Vec<String>,
+        hints: Vec<upkeep::hint::Hints>,
         /// The links of the node that a poll examines. Without them, it queries the members.
         links: Option<RangeInclusive<Link>>,
     },

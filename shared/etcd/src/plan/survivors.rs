@@ -132,7 +132,7 @@ impl Cluster {
             .and_then(|peer| peer.member.peer_urls.first())
             .map_or("PEER-URL", String::as_str);
         let data = best.and_then(|peer| self.node_of(peer)).map(|node| node.local.data());
-        let steps: Vec<String> = match self.layout.distribution() {
+        let steps: Vec<upkeep::hint::Hints> = match self.layout.distribution() {
             Some(bundle) => self.reset_steps(bundle, best, snapshot),
             None => advice::restore(self.layout, best.map_or("NAME", |peer| &peer.name), url, data),
         };

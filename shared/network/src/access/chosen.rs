@@ -46,11 +46,11 @@ pub async fn nodes(options: &Options, ui: &Ui, connection: &Connection) -> Resul
     }
     let hint = match options.purpose != Purpose::Diagnosis {
         // It would be refused.
-        true => format!(
-            "a removal needs the API server: '{}' has to work first",
-            command("kubectl get nodes", [])
+        true => upkeep::hint::run(
+            "a removal needs the API server, so this has to work first",
+            command("kubectl get nodes", []),
         ),
-        false => NAME_THE_NODES.to_owned(),
+        false => NAME_THE_NODES.into(),
     };
     let listed = listed.map_err(|error| connection.explain(&error));
     let nodes = choice(options).nodes(ui, listed).map_err(|error| error.hint(hint))?;

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use upkeep::{
-    hint::{Hints, run},
+    hint::{Hints, Remark, run},
     installer::KUBEADM,
 };
 
@@ -88,7 +88,7 @@ pub struct NodeDiagnosis {
     /// Why the absence of a fault proves nothing.
     pub unread: Option<&'static str>,
     /// What is no fault: components that are unread, and a kubelet without its serving certificate. They are not escaped.
-    pub notes: Vec<String>,
+    pub notes: Vec<Remark>,
     /// By how much time limits have to grow for this node, because it answers slowly. At most 1 for an idle one.
     pub pace: u32,
     /// The state of its API server. Only [`Depth::Proofs`] reads it.
@@ -145,14 +145,17 @@ impl NodeDiagnosis {
         let disabled_etcd = etcd
             .filter(|component| is_disabled(node, *component))
             .map(|component| component.name().to_owned());
-        let mut remarks: Vec<String> = Vec::new();
+        let mut remarks: Vec<Remark> = Vec::new();
         if is_whole {
             remarks.extend(notes::serving_certificate(node));
             remarks.extend(notes::clock(node).filter(|_| fault.as_ref().is_none_or(|fault| fault.id != "clock")));
             remarks.extend(notes::second_manifests(node).filter(|_| fault.is_none()));
         }
         let unread: Option<&str> = (fault.is_none() && is_whole).then(|| unread(node, view)).flatten();
-        let notes: Vec<String> = remarks.into_iter().chain(notes::unread_parts(node)).collect();
+        let notes: Vec<Remark> = remarks
+            .into_iter()
+            .chain(notes::unread_parts(node).map(Remark::from))
+            .collect();
         // Its questions join those of the diagnosis, which saves rounds.
         let inventory: Option<Inventory> = view.takes_inventory.then(|| Inventory::of(node));
         Self {

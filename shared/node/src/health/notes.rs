@@ -1,7 +1,7 @@
 //! What is no fault, but belongs on the screen: the parts of a node that are unread, a wrong clock, and a missing serving certificate.
 
 use upkeep::{
-    hint::{Hints, on_node},
+    hint::{Hints, Remark, on_node, remark, run},
     ui::{command, list},
 };
 
@@ -43,35 +43,41 @@ pub(super) fn unread_parts(node: &Reading) -> Option<String> {
 }
 
 /// It becomes a fault when the cluster issues a certificate that is not yet valid there.
-pub(super) fn clock(node: &Reading) -> Option<String> {
+pub(super) fn clock(node: &Reading) -> Option<Remark> {
     let text: String = host::difference_of_clock(node)?;
-    Some(format!(
-        "{text}; if yours is right, {}",
-        on_node(&node.name, host::SET_CLOCK)
+    Some(remark(
+        text,
+        on_node(&node.name, host::SET_CLOCK).prefixed("if yours is right"),
     ))
 }
 
 /// The kubelet can choose the other file at its next start.
-pub(super) fn second_manifests(node: &Reading) -> impl Iterator<Item = String> {
+pub(super) fn second_manifests(node: &Reading) -> impl Iterator<Item = Remark> {
     let all = node
         .static_pods()
         .into_iter()
         .flat_map(|component| rivals(node, component));
     all.map(|(file, _)| {
         let step: Hints = on_node(&node.name, removal(&file));
-        format!("the kubelet also reads {file}, and can run it instead of the usual manifest; {step}")
+        remark(
+            format!("the kubelet also reads {file}, and can run it instead of the usual manifest"),
+            step,
+        )
     })
 }
 
 /// With `serverTLSBootstrap`, the kubelet runs pods before a user or a controller approves its certificate.
-pub(super) fn serving_certificate(node: &Reading) -> Option<String> {
+pub(super) fn serving_certificate(node: &Reading) -> Option<Remark> {
     let is_requested: bool = node
         .kubelet_setting("--rotate-server-certificates", "serverTLSBootstrap")
         .is_some_and(|setting| setting.value != "false");
     (is_requested && !node.entry(SERVING)?.exists()).then(|| {
-        format!(
-            "the kubelet has no serving certificate yet, so 'kubectl logs' and 'exec' fail there; '{}' shows its request, which needs an approval",
-            command("kubectl get csr", [])
+        remark(
+            "the kubelet has no serving certificate yet, so kubectl logs and exec fail there",
+            run(
+                "to find its request, which needs an approval",
+                command("kubectl get csr", []),
+            ),
         )
     })
 }

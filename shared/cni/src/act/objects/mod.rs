@@ -65,8 +65,11 @@ pub async fn remove(
     left.extend(all(objects.nodes.iter().map(|node| removal.node(node))).await);
     for namespace in namespaces(&objects.objects) {
         ui.note(&format!(
-            "namespace/{namespace} stays, because it can contain other objects; '{}' deletes it",
-            command_on("kubectl delete", "namespace", namespace, None, &[])
+            "namespace/{namespace} stays, because it can contain other objects"
+        ));
+        ui.hint(upkeep::hint::run(
+            "to delete it",
+            command_on("kubectl delete", "namespace", namespace, None, &[]),
         ));
     }
     left

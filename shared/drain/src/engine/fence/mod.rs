@@ -16,6 +16,7 @@ use super::{
     states::NodeState,
 };
 use crate::rules::{commands, options::Verb};
+use upkeep::hint::{remark, run};
 
 /// The attach-detach controller waits that long for the kubelet to unmount them (`ReconcilerMaxWaitForUnmountDuration`).
 pub const SLOW_DETACH: &str =
@@ -189,10 +190,11 @@ impl Connected for Machine {
             End::Untainted => {}
             End::Stopped(why) => state.end_node(index, why),
             End::Stays(why) => {
-                state.tell(Note::Warning(format!(
+                let text: String = format!(
                     "cannot remove the out-of-service taint of node/{name}: {why}; when the node comes back, the taint evicts \
-                     all its pods; remove it with '{}'", commands::untaint(&name)
-                )));
+                     all its pods"
+                );
+                state.warn(remark(text, run("to remove it", commands::untaint(&name))));
                 state.end_node(index, "cannot remove its out-of-service taint".into());
             }
         }

@@ -178,7 +178,7 @@ fn b28_an_empty_node_is_not_called_undrained_at_the_deadline() {
     assert_eq!(script.pass(4_000), ["Deadline"]);
     let last = script.published.last();
     assert!(
-        matches!(last, Some(Stage::Drained { text }) if text == "1 pod gone"),
+        matches!(last, Some(Stage::Drained { text }) if text == "1 pod removed"),
         "{last:?}"
     );
     let row = &script.state.node_rows()[0];

@@ -173,7 +173,7 @@ fn b10_a_pod_that_is_back_before_the_answer_has_come_back_all_the_same() {
     assert_eq!(evictions(&commands), []);
     let told = commands
         .iter()
-        .any(|c| matches!(c, Command::Tell(Note::Warning(text)) if text.contains("ns/new came back")));
+        .any(|c| matches!(c, Command::Tell(Note::Warning(text)) if text.text.contains("came back")));
     assert!(told, "{commands:?}");
     assert_eq!(evictions(&answer(&mut state, 20, sent[0].1, Reply::Accepted)), []);
 }
@@ -189,7 +189,7 @@ fn b03_an_eviction_that_fails_again_and_again_is_asked_less_and_less_often() {
         let next = loop {
             warnings += commands
                 .iter()
-                .filter(|c| matches!(c, Command::Tell(Note::Warning(text)) if text.ends_with("busy")))
+                .filter(|c| matches!(c, Command::Tell(Note::Warning(text)) if text.text.ends_with("busy")))
                 .count();
             if let Some((_, call)) = evictions(&commands).first() {
                 break *call;
@@ -254,7 +254,7 @@ fn others_are_told_one_thing_at_a_time() {
     let said = commands.contains(&Command::Tell(Note::Warning("no".into())));
     assert!(said, "{commands:?}");
     let stopped = stages(&commands);
-    assert!(matches!(&stopped[0].0, Stage::Stopped { text, undone: false } if text == "0 pods gone; interrupted"));
+    assert!(matches!(&stopped[0].0, Stage::Stopped { text, undone: false } if text == "0 pods removed; interrupted"));
     assert_eq!(state.outcome(), None);
     let wake = state.wake().expect("it ends by itself");
     raw(&mut state, wake - START, EventKind::Tick);

@@ -170,7 +170,7 @@ fn r08_what_is_passed_over_keeps_the_node_from_being_called_drained() {
     assert_eq!(
         script.published.last(),
         Some(&Stage::Partial {
-            text: format!("0 pods gone; {why}")
+            text: format!("0 pods removed; {why}")
         })
     );
     let row = &script.state.node_rows()[0];

@@ -98,7 +98,7 @@ impl Connected for Machine {
             for key in living.iter().filter(|_| stays) {
                 state.hold(key, text.clone());
             }
-            state.tell(Note::Warning(text));
+            state.warn(text);
         }
         state.out.push(Command::UnwatchSurge { deployment });
     }

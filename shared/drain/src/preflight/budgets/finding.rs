@@ -3,6 +3,7 @@
 use upkeep::{
     client::Feature,
     finding::{Finding, Severity},
+    report::ObjRef,
     ui::plural,
 };
 
@@ -13,7 +14,7 @@ use crate::{
     preflight::{pinned::pinned, surge::Advice},
     rules::{
         options::{OnBlocked, Options},
-        pdb::{self, Class, Cure},
+        pdb::{self, Class, Cure, Short},
     },
 };
 
@@ -27,6 +28,12 @@ pub fn waits_for(on_blocked: OnBlocked) -> String {
         }
         OnBlocked::DeleteAfter(patience) => format!("{waits}; {}", deleted_after(patience)),
     }
+}
+
+/// Why a budget has no disruptions left.
+pub fn why_shut(budget: &Budget, holders: &[ObjRef], short: &[Short], facts: &Facts) -> String {
+    let (held, obstacle) = (pdb::held(holders, short), pdb::obstacle(budget, &facts.pods));
+    format!("it {}{held}{obstacle}", budget.needs_has())
 }
 
 /// One budget with the planned pods that need it to allow their eviction.
@@ -71,9 +78,8 @@ impl BudgetPods<'_> {
                 "budget-shut",
                 severity(on_blocked, false),
                 format!(
-                    "{name} does not allow the eviction of {what} now: it {}{}",
-                    budget.needs_has(),
-                    pdb::held(holders, short) + &pdb::obstacle(budget, &self.facts.pods)
+                    "{name} does not allow the eviction of {what} now: {}",
+                    why_shut(budget, holders, short, self.facts)
                 ),
                 Some(self.shut_hint()),
             ),

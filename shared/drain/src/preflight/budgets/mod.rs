@@ -15,6 +15,7 @@ use upkeep::{
     ui::list,
 };
 
+pub use self::finding::why_shut;
 use self::finding::{BudgetPods, waits_for};
 use super::surge::Advice;
 use crate::{
@@ -132,7 +133,8 @@ fn overlap(facts: &Facts, pod: &Pod, budgets: &[&Budget], on_blocked: OnBlocked)
     let of_budgets = || budgets.iter().find_map(|b| Operator::of_budget(b, known));
     let operator = Operator::of_pod(pod, known).or_else(of_budgets);
     let count = budgets.len();
-    let mut evidence = format!("{count} budgets match this pod ({names}), which the eviction API does not support");
+    let mut evidence =
+        format!("{count} budgets ({names}) match the same pods, which the eviction API does not support");
     let mut hint = "make their selectors disjoint, or delete one of them".to_owned();
     if let Some(operator) = &operator {
         evidence += &format!("; the operator of {operator} can change that");

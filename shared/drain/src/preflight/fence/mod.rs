@@ -272,7 +272,7 @@ pub const CUT_OFF: &str = "fence-cut-off";
 
 /// If too many nodes are unreachable, the control plane is probably cut off, not the nodes.
 fn cut_off(facts: &Facts, delete: bool) -> Option<Finding> {
-    let mut hint = or_only_evict("check the control plane and its network first", delete);
+    let mut hint: Hints = or_only_evict("check the control plane and its network first", delete).into();
     let evidence = match facts.nodes.known() {
         Some(nodes) => {
             let silent: Vec<&str> = nodes
@@ -280,7 +280,7 @@ fn cut_off(facts: &Facts, delete: bool) -> Option<Finding> {
                 .filter(|n| n.ready == Ready::Unknown)
                 .map(|n| n.name.as_str())
                 .collect();
-            hint.extend(node::how_to_confirm(&silent, "--powered-off").map(|how| format!("; {how}")));
+            hint = hint.and(node::how_to_confirm(&silent, "--powered-off").unwrap_or_default());
             let silent = node::unexplained(&silent, &facts.confirmed_off);
             is_cut_off(silent, nodes.len()).then(|| too_many(silent, nodes.len()))?
         }

@@ -159,11 +159,7 @@ fn find(mark: &Mark, objects: &[(&Labels, &Labels, ObjRef)], noun: &str) -> Opti
     let equals = if values.is_empty() { "" } else { "=" };
     let who = mark.asks.replace("{}", &plural(marked.len(), noun));
     let text = format!("{who} ({}{equals}{})", mark.key, values.join("|"));
-    let kind = match mark.on {
-        On::Label => "label",
-        On::Annotation => "annotation",
-    };
-    let hint = format!("evictions ignore this {kind}; check with its owner");
+    let hint: &str = "evictions ignore such labels and annotations, so check with their owners";
     (!marked.is_empty()).then(|| Finding::warning(mark.id, text).about(marked).hint(hint))
 }
 

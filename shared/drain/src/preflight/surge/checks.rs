@@ -2,7 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use upkeep::{report::Seen, ui::command};
+use upkeep::{
+    hint::{Hints, run},
+    report::Seen,
+    ui::command,
+};
 
 use crate::{
     facts::{
@@ -89,7 +93,7 @@ fn rollout(case: &DeploymentPods) -> Option<String> {
 }
 
 /// The command after which a surge may be possible.
-pub fn way(case: &DeploymentPods) -> Option<String> {
+pub fn way(case: &DeploymentPods) -> Option<Hints> {
     rollout(case)?;
     let Deployment { namespace, name, .. } = case.deployment;
     let (before, verb) = match case.deployment.paused {
@@ -100,7 +104,7 @@ pub fn way(case: &DeploymentPods) -> Option<String> {
         "kubectl -n",
         [namespace, "rollout", verb, &format!("deployment/{name}")],
     );
-    Some(format!("{before}: {command}"))
+    Some(run(before, command))
 }
 
 pub fn volumes(case: &DeploymentPods) -> Option<String> {

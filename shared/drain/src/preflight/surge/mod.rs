@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use upkeep::{
     client::Feature,
     finding::{Finding, Severity},
+    hint::Hints,
     report::{ObjRef, Seen},
     ui::plural,
 };
@@ -87,7 +88,7 @@ pub fn surges(
             let reason = format!("Deployments cannot be listed: {reason}");
             let hint = format!("ask for permission to {verb} {resource}");
             let pods: Vec<&Pod> = candidates.iter().filter(|c| !c.has_other_way).map(|c| c.pod).collect();
-            surges.refuse(None, &pods, &[reason], Some(hint), on_blocked);
+            surges.refuse(None, &pods, &[reason], Some(hint.into()), on_blocked);
             return surges;
         }
     };
@@ -292,7 +293,7 @@ impl Surges {
         deployment: Option<&Deployment>,
         pods: &[&Pod],
         reasons: &[String],
-        hint: Option<String>,
+        hint: Option<Hints>,
         on_blocked: OnBlocked,
     ) {
         if pods.is_empty() {

@@ -29,7 +29,7 @@ pub fn denied(context: &Context<'_>, findings: &mut Vec<Finding>) {
             Layout::K3s => error.reason.trim_start_matches(NO_PODS),
             _ => &error.reason,
         };
-        findings.push(Finding::warning("W1", reason).hint(error.hint.as_str()));
+        findings.push(Finding::warning("W1", reason).hint(&error.hint));
     }
     let forbidden = context.facts.samples.iter().filter_map(|sample| match sample.fault() {
         Some(Fault::Forbidden(text)) => Some(text),

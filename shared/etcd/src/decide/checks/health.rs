@@ -26,7 +26,7 @@ pub fn broken_links(context: &Context<'_>, findings: &mut Vec<Finding>) {
             ..fault.finding(node)
         }));
         let notes = plane.health.notes.iter();
-        findings.extend(notes.map(|note| Finding::info("N1", format!("node {node}: {note}"))));
+        findings.extend(notes.map(|note| Finding::info("N1", format!("node {node}: {}", note.text)).hint(&note.hints)));
         let unread: Option<&str> = plane.health.unread.filter(|_| local.kubelet == "active");
         if let Some(why) = plane.unexamined.as_deref().or(unread) {
             let evidence: String = format!("cannot examine the kubelet and the static pods of node {node}: {why}");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use upkeep::hint::{run, say};
+use upkeep::hint::{Hints, run, say};
 
 use super::{
     super::{
@@ -87,7 +87,12 @@ fn start<'a>(rows: impl Iterator<Item = &'a Row>) -> String {
     steps.join("; ")
 }
 
-const IF_LOST: &str = "for a machine that is lost for good, see 'kubectl etcd-status explain Q2'";
+fn if_lost() -> Hints {
+    run(
+        "if a machine is lost for good, read the steps",
+        "kubectl etcd-status explain Q2",
+    )
+}
 
 /// Q2: exactly as many healthy voters as the quorum.
 pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
@@ -118,14 +123,20 @@ pub fn no_tolerance(context: &Context<'_>, findings: &mut Vec<Finding>) {
         .collect();
     findings.push(match down.as_slice() {
         [] => finding,
-        rows if rows.iter().any(|row| context.is_unread(row)) => finding.hint(format!(
-            "keep {} while its node is unread, and follow the hint of W4; {IF_LOST}",
-            names(rows.iter().copied())
-        )),
-        rows if !rows.iter().all(|row| context.is_read(row)) => finding.hint(context.for_members(format!(
-            "{}; --sudo reads on the node why it is down; {IF_LOST}",
-            start(rows.iter().copied())
-        ))),
+        rows if rows.iter().any(|row| context.is_unread(row)) => finding.hint(
+            say(format!(
+                "keep {} while its node cannot be read, and follow the hint of W4",
+                names(rows.iter().copied())
+            ))
+            .and(if_lost()),
+        ),
+        rows if !rows.iter().all(|row| context.is_read(row)) => finding.hint(
+            context.for_members(
+                say(start(rows.iter().copied()))
+                    .and("--sudo reads on the node why it is down")
+                    .and(if_lost()),
+            ),
+        ),
         rows => {
             let id = match rows {
                 [one] => context.id_to_remove(one),

@@ -56,7 +56,7 @@ pub async fn fill(pods: &Api<KubePod>, kubernetes: &Kubernetes, facts: &mut Fact
     };
     facts.access_errors.extend(always.then(|| AccessError {
         reason: format!("cannot run etcdctl in pod {}: {fault}", pod.name),
-        hint: hint.to_owned(),
+        hint: hint.into(),
     }));
 }
 

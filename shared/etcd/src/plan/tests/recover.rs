@@ -116,7 +116,7 @@ fn an_unread_node_gets_no_hint_that_loses_its_data() -> Result<()> {
         cluster.switched_on = cluster.unread.clone();
         plan(&Goal::Recover, &cluster, &History::default())
     };
-    assert_eq!(unread("")?.notes, [""; 0]);
+    assert_eq!(unread("")?.notes, []);
     let hints: String = unread("lost")
         .err()
         .map(|error| error.advice().to_string())

@@ -66,7 +66,10 @@ fn a_kubelet_without_its_serving_certificate_works() {
         .set("url https://127.0.0.1:10250/healthz", refused)
         .diagnose();
     assert_eq!(diagnosis.fault, None);
-    assert!(diagnosis.notes[0].contains("'kubectl get csr'"), "{diagnosis:?}");
+    assert!(
+        diagnosis.notes[0].to_string().contains("'kubectl get csr'"),
+        "{diagnosis:?}"
+    );
 }
 
 #[test]
@@ -87,7 +90,7 @@ fn a_missing_tool_is_named_and_hides_no_fault() {
     let without_ss = || Recorded::open("control-plane").without("listeners ");
     let diagnosis: NodeDiagnosis = without_ss().diagnose();
     assert!(
-        diagnosis.fault.is_none() && diagnosis.notes[0].ends_with("open ports (ss)"),
+        diagnosis.fault.is_none() && diagnosis.notes[0].text.ends_with("open ports (ss)"),
         "{diagnosis:?}"
     );
     let hanging = without_ss().set("url http://127.0.0.1:10248/healthz", "curl: (28) timeout\n\n000\n28");

@@ -1,7 +1,12 @@
 //! Objects that the API server cannot read from etcd: their version was removed from the definition, they are damaged,
 //! or their encryption key is missing.
 
-use upkeep::{discovery::Kind, report::ObjRef, ui::command};
+use upkeep::{
+    discovery::Kind,
+    hint::{Hints, run},
+    report::ObjRef,
+    ui::command,
+};
 
 use crate::{
     diagnose::{Answered, Cause, CauseKey, Draft, Lookup},
@@ -127,29 +132,32 @@ pub fn unreadable(draft: &mut Draft, kind: &Kind, namespace: Option<&str>, objec
 }
 
 /// What a person can do, the least force first.
-pub fn by_hand(kind: &Kind, namespace: Option<&str>, object: Option<&str>, message: &str) -> Vec<String> {
+pub fn by_hand(kind: &Kind, namespace: Option<&str>, object: Option<&str>, message: &str) -> Vec<Hints> {
     let at = path(kind, namespace, object, message);
     let mut ways = Vec::new();
     if ENCRYPTED.iter().any(|words| message.contains(words)) {
         ways.push(
             "add the missing encryption key to the --encryption-provider-config file of every kube-apiserver, after the \
              current one"
-                .to_owned(),
+                .into(),
         );
     }
-    ways.push(format!(
-        "restore only this entry of etcd from a backup: {at} (/registry is the default of --etcd-prefix); do not \
+    ways.push(
+        format!(
+            "restore only this entry of etcd from a backup: {at} (/registry is the default of --etcd-prefix); do not \
          restore the whole backup, which resets the cluster"
-    ));
-    ways.push(format!(
-        "or, if you do not need the object, save a snapshot of etcd, then delete only this entry: '{}'",
-        command("etcdctl del", [at.as_str()])
+        )
+        .into(),
+    );
+    ways.push(run(
+        "or, if you do not need the object, save a snapshot of etcd, then delete only this entry",
+        command("etcdctl del", [at.as_str()]),
     ));
     ways.push(
         "or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips \
          its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb \
          unsafe-delete-ignore-read-errors)"
-            .to_owned(),
+            .into(),
     );
     ways
 }
@@ -268,7 +276,7 @@ mod tests {
                 ..Kind::default()
             };
             let message = format!("unable to transform key \"{key}\": no matching key was found");
-            by_hand(&kind, Some("ns"), None, &message).join("\n")
+            Hints::from_iter(by_hand(&kind, Some("ns"), None, &message)).to_string()
         };
         let (foreign, own) = ("/registry/secrets/ns/x", "/registry/shop.example.com/secrets/ns/x");
         assert!(!of("shop.example.com", foreign).contains(foreign));
