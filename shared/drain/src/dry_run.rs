@@ -1,6 +1,6 @@
 //! `--dry-run`: everything up to the first change; with `server`, also the API server's response for each pod.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use futures::StreamExt as _;
 use upkeep::{

@@ -179,22 +179,22 @@ pub fn reset_and_restore(site: &Site) {
     site.broken("etcd");
     let ran: Ran = site.run("etcd-status recover --sudo --yes").expect(3);
     ran.says("if it starts again: on node cp3,");
-    ["1. ", "2. "]
+    ["in step 1,", "in step 2,"]
         .iter()
         .for_each(|step| site.follow(&hint_with(&ran, step)));
     for lost in ["cp1", "cp3"] {
         site.power_on(lost);
-        site.sh(lost, hint_with(&ran, "3. ").split('\'').nth(1).unwrap());
+        site.sh(lost, hint_with(&ran, "in step 3,").split('\'').nth(1).unwrap());
     }
     site.holds("etcd api nodes");
 
     site.run("etcd-status snapshot save etcd.db --sudo").expect(0);
     site.admin("kubectl create configmap later");
     let ran: Ran = site.run("etcd-status recover --from=etcd.db --sudo").expect(3);
-    let first: String = hint_with(&ran, "1. copy etcd.db to /root/restore.db on node ");
+    let first: String = hint_with(&ran, "in step 1, copy etcd.db to /root/restore.db on node ");
     let address = site.cluster.host(first.rsplit(' ').next().unwrap()).address();
     site.admin(&format!("ssh {address} sudo tee /root/restore.db <etcd.db >/dev/null"));
-    ["2. ", "3. ", "4. "]
+    ["in step 2,", "in step 3,", "in step 4,"]
         .iter()
         .for_each(|step| site.follow(&hint_with(&ran, step)));
     recover(site).expect(0);

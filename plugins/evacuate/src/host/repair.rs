@@ -12,7 +12,7 @@ use upkeep::{
     hint::{Hints, remark},
     maintenance::{Permit, Question, Wait},
     ssh::Host,
-    ui::{escape, rerun},
+    ui::rerun,
 };
 use upkeep_node::{
     health::{Bootstrap, Fault, Inventory, Link, NodeDiagnosis, Outlook, Repair, View, Watch},

@@ -154,7 +154,7 @@ fn p5_two_budgets_on_one_pod() {
     assert_eq!(consent.findings[0].id, "budget-overlap");
     assert_eq!(
         consent.findings[0].evidence,
-        "2 budgets match this pod (web, all), which the eviction API does not support"
+        "2 budgets (web, all) match the same pods, which the eviction API does not support"
     );
 }
 

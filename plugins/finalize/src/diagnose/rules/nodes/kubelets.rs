@@ -10,6 +10,7 @@ use k8s_openapi::{
 use upkeep::{
     client::Feature,
     finding::Finding,
+    hint::{Hints, Remark, remark, say},
     node::{self, Doubt, LEASE_NAMESPACE, Ready},
     report::ObjRef,
     ui::{list, plural},
@@ -40,7 +41,7 @@ pub enum Kubelet {
         renewed: Option<Timestamp>,
         evidence: String,
         /// Why the node must not be tainted although its kubelet has stopped reporting.
-        doubt: Option<String>,
+        doubt: Option<Remark>,
     },
 }
 
@@ -81,13 +82,16 @@ pub fn kubelet(lookup: &Lookup<'_>, name: &str) -> Answered<Kubelet> {
         (Some(doubt @ Doubt::CutOff(..)), Ok(all)) => {
             let silent = silent(all);
             let how = node::how_to_confirm(&silent, &format!("--powered-off={}", silent.join(",")));
-            Some(how.map_or_else(|| doubt.to_string(), |how| format!("{doubt}; {how}")))
+            Some(remark(doubt.to_string(), how.unwrap_or_default()))
         }
-        (Some(doubt), _) => Some(doubt.to_string()),
-        (None, Err(failure)) => Some(format!(
-            "cannot determine how many nodes have stopped reporting: {}",
-            failure.message
-        )),
+        (Some(doubt), _) => Some(doubt.to_string().into()),
+        (None, Err(failure)) => Some(
+            format!(
+                "cannot determine how many nodes have stopped reporting: {}",
+                failure.message
+            )
+            .into(),
+        ),
         (None, Ok(_)) => None,
     };
     Ok(Kubelet::Stopped {
@@ -113,7 +117,10 @@ pub fn remedies(lookup: &Lookup<'_>, name: &str, kubelet: &Kubelet) -> Answered<
         ))],
         Kubelet::Stopped { doubt: Some(doubt), .. } => vec![
             back(),
-            by_hand(format!("cannot taint node/{name} as out of service: {doubt}")),
+            Remedy::by_hand(
+                Force::Repair,
+                say(format!("cannot taint node/{name} as out of service: {}", doubt.text)).and(&doubt.hints),
+            ),
         ],
         Kubelet::Stopped { uid, renewed, .. } => vec![back(), taint(lookup, name, uid, *renewed)?],
     })
@@ -181,7 +188,7 @@ fn named(pod: &Pod) -> String {
 pub fn powered_off(lookup: &Lookup<'_>, draft: &mut Draft) {
     for name in &lookup.facts.powered_off {
         let Ok(kubelet) = kubelet(lookup, name) else { continue };
-        let (id, evidence, hint) = match kubelet {
+        let (id, evidence, hint) = match &kubelet {
             Kubelet::Missing => (
                 "no-such-node",
                 format!("cannot taint node/{name} as out of service: it does not exist"),
@@ -201,15 +208,19 @@ pub fn powered_off(lookup: &Lookup<'_>, draft: &mut Draft) {
             ),
             Kubelet::Stopped { doubt: Some(doubt), .. } => (
                 "fence-doubt",
-                format!("cannot taint node/{name} as out of service: {doubt}"),
+                format!("cannot taint node/{name} as out of service: {}", doubt.text),
                 "check the control plane and its network first, or re-run without --powered-off",
             ),
             Kubelet::Stopped { doubt: None, .. } => continue,
         };
+        let how: Hints = match &kubelet {
+            Kubelet::Stopped { doubt: Some(doubt), .. } => doubt.hints.clone(),
+            _ => Hints::default(),
+        };
         draft.notes.push(
             Finding::refusal(id, evidence)
                 .about([ObjRef::cluster("node", name, "")])
-                .hint(hint),
+                .hint(say(hint).and(how)),
         );
     }
 }
