@@ -9,6 +9,7 @@ use kube::Api;
 use upkeep::{
     Error, Exit, Result,
     access::Right,
+    hint::run,
     report::ObjRef,
     ui::{command, escape, plural},
 };
@@ -89,8 +90,11 @@ async fn none(context: &Context<'_>, namespaces: &[&str], found: &Orphans, may_c
         Some(namespace) => Err(Error::failed(format!(
             "namespace/{namespace} was re-created to delete its orphans, and still exists"
         ))
-        .hint(command("kubectl finalize orphans", [namespace, "--clean"]))
-        .hint(command("kubectl finalize ns", [namespace]))),
+        .hint(run(
+            "to continue",
+            command("kubectl finalize orphans", [namespace, "--clean"]),
+        ))
+        .hint(run("to see what holds it", command("kubectl finalize ns", [namespace])))),
         None => Ok(exit::of_findings(!found.is_empty())),
     }
 }

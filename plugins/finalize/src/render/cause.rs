@@ -69,12 +69,11 @@ pub fn of_group(group: &[&Cause], diagnosis: &Diagnosis, format: Format, styles:
         lines.push(format!("    {} {}", styles.dim("blocks the deletion of"), names(holds)));
     }
     let behind = diagnosis.causes.iter().filter(|c| c.behind.contains(&cause.key));
-    match behind.count() {
-        0 => {}
-        behind => {
-            let others = plural(behind, "other cause");
-            lines.push(format!("    {} {others}", styles.dim("has to be fixed before")));
-        }
+    // After a single cause, the list of what follows it says the same.
+    let has_rivals: bool = diagnosis.causes.iter().filter(|other| other.behind.is_empty()).count() > 1;
+    if let (true, behind @ 1..) = (has_rivals, behind.count()) {
+        let others = plural(behind, "other cause");
+        lines.push(format!("    {} {others}", styles.dim("has to be fixed before")));
     }
     if !cause.remedies.is_empty() {
         lines.push(format!("    {}", styles.dim("possible steps:")));

@@ -163,7 +163,7 @@ pub fn start_by_hand(workload: &Workload) -> Remedy {
     };
     let text = match is_scaled_to_0(workload) {
         true => run(
-            format!("if {named} is its controller, start it"),
+            format!("if {named} in namespace {namespace} is its controller, start it"),
             line("kubectl scale", &["--replicas=1"]),
         ),
         false => run(

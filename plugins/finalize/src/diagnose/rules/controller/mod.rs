@@ -28,13 +28,16 @@ use self::{
     start::{closed_home, guard_start, precaution, start_by_hand_only},
 };
 use super::references::used_by;
-use crate::diagnose::lookup::{Candidate, Grant};
 use crate::{
-    diagnose::{Actor, Answered, Liveness, Lookup, PERSON},
+    diagnose::{
+        Actor, Answered, Liveness, Lookup, PERSON,
+        lookup::{Candidate, Grant},
+    },
     facts::{Item, Workload, is_built_in},
     knowledge::{Entry, Part},
     remedy::Force,
 };
+use upkeep::hint::{run, say};
 
 /// So many workloads with the name of a controller are checked.
 const TRIED: usize = 8;
@@ -303,8 +306,9 @@ pub fn why_idle(
     }
     if let Ok(raw) = raw? {
         let paused = paused::paused(lookup, item, raw)?;
-        let paused = paused.map(|(why, line)| (why, format!("resume the controller: {line}")));
-        let found = paused.into_iter().chain(messages::detach_error(item, raw));
+        let paused = paused.map(|(why, line)| (why, run("resume the controller", line)));
+        let detach_error = messages::detach_error(item, raw).map(|(why, step)| (why, say(step)));
+        let found = paused.into_iter().chain(detach_error);
         reasons.extend(found.map(|reason| Reason::new(Force::Repair, reason)));
         messages.extend(messages::of_status(raw));
     }

@@ -2,7 +2,7 @@
 
 use k8s_openapi::api::core::v1 as core;
 use upkeep::{
-    hint::run,
+    hint::{Hints, run, say},
     report::ObjRef,
     ui::{command, command_on, list},
 };
@@ -68,33 +68,41 @@ pub fn in_use(lookup: &Lookup<'_>, draft: &mut Draft, pod: &Pod, subject: &ObjRe
             pod: Key::namespaced("", "pods", namespace, &object.name),
             uid: object.uid.clone(),
         };
-        let then = match owner {
+        let replacement: Hints = match owner {
             // Its controller has replaced it already, or never does.
-            _ if pod.finished => String::new(),
+            _ if pod.finished => Hints::default(),
             Some(owner) => replaced_by(&owner, subject),
-            None => "; no controller re-creates it, so finalize saves it first".into(),
+            None => say("no controller re-creates it, so finalize saves it first"),
         };
-        let lost: String = pod
+        let lost: Hints = pod
             .claims
             .iter()
             .filter_map(|claim| loss(lookup, object, claim))
-            .chain((pod.has_empty_dir && !pod.finished).then(|| "; its local storage (emptyDir) is deleted".to_owned()))
+            .chain((pod.has_empty_dir && !pod.finished).then(|| say("its local storage (emptyDir) is deleted")))
             .collect();
         cause.remedies([Remedy {
             risk: (!lost.is_empty()).then_some(Risk::Data),
-            ..Remedy::fix(Force::EvictUser, format!("evict {user}{then}{lost}"), fix)
+            ..Remedy::fix(
+                Force::EvictUser,
+                say(format!("evict {user}")).and(replacement).and(lost),
+                fix,
+            )
         }])
     };
     draft.add(cause)
 }
 
 /// What happens to the data of a claim that is deleted once this pod has left. Nothing if the data stays.
-fn loss(lookup: &Lookup<'_>, pod: &Object, name: &str) -> Option<String> {
+fn loss(lookup: &Lookup<'_>, pod: &Object, name: &str) -> Option<Hints> {
     let key = Key::namespaced("", "persistentvolumeclaims", pod.namespace.as_deref()?, name);
     let meta: Object = match lookup.typed(&key).ok()? {
         Ok(meta) => meta,
         Err(failure) if failure.is_not_found() => return None,
-        Err(_) => return Some(format!("; cannot read claim {name}, so its data may then be deleted")),
+        Err(_) => {
+            return Some(say(format!(
+                "cannot read claim {name}, so its data may then be deleted"
+            )));
+        }
     };
     let is_deleted = meta.is_deleting() || meta.owners.iter().any(|owner| owner.uid == pod.uid);
     let volume = lookup.raw(&key).ok()?.ok()?["spec"]["volumeName"]
@@ -108,25 +116,28 @@ fn loss(lookup: &Lookup<'_>, pod: &Object, name: &str) -> Option<String> {
         Err(_) => "unreadable",
     };
     let patch = r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#;
-    // The message puts the command in single quotes, so the patch gets double quotes.
-    let retain = format!("{} -p {patch:?}", command_on("kubectl patch", "pv", volume, None, &[]));
-    Some(format!(
-        "; the data of claim {name} is then deleted (reclaim policy {policy}); to keep it, first run '{retain}'"
-    ))
+    let retain: String = command_on("kubectl patch", "pv", volume, None, &["-p", patch]);
+    let loss: Hints = say(format!(
+        "the data of claim {name} is then deleted (reclaim policy {policy})"
+    ));
+    Some(loss.and(run("to keep it, first run", retain)))
 }
 
-fn replaced_by(owner: &Key, subject: &ObjRef) -> String {
+fn replaced_by(owner: &Key, subject: &ObjRef) -> Hints {
     let (kind, name) = (owner.singular(), &owner.name);
     let is_scalable = matches!(owner.plural.as_str(), "deployments" | "replicasets" | "statefulsets");
     let scale = if owner.group == "apps" && is_scalable {
         let namespace = owner.namespace.as_deref().unwrap_or_default();
         let what = format!("{kind}/{name}");
         let arguments = [what.as_str(), "-n", namespace, "--replicas=0"];
-        format!("; to prevent this: '{}'", command("kubectl scale", arguments))
+        run("to prevent this", command("kubectl scale", arguments))
     } else {
-        String::new()
+        Hints::default()
     };
-    format!("; {kind} {name} creates a replacement, which cannot start without {subject}{scale}")
+    say(format!(
+        "{kind} {name} creates a replacement, which cannot start without {subject}"
+    ))
+    .and(scale)
 }
 
 /// The controller that would create a replacement: the Deployment rather than its ReplicaSet.
