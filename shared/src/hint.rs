@@ -159,6 +159,12 @@ impl Hints {
         each.collect()
     }
 
+    /// Only the steps that have no command, for a place where a command could not stand alone.
+    #[must_use]
+    pub fn without_commands(&self) -> Self {
+        Self(self.0.iter().filter(|hint| hint.command.is_none()).cloned().collect())
+    }
+
     /// Whether one of the steps is a command.
     pub fn has_command(&self) -> bool {
         self.0.iter().any(|hint| hint.command.is_some())

@@ -440,7 +440,8 @@ fn bad_rights_are_named_before_anything_is_done() {
     --- exit Some(1)
     --- stderr
     Error from server (Forbidden): pods is forbidden: User "badrights-list" cannot list resource "pods" in API group "" at the cluster scope
-      hint: evacuate must list the pods of a node in all namespaces; check with: kubectl auth can-i list pods -A
+      hint: evacuate must list the pods of a node in all namespaces; to check that you can:
+          kubectl auth can-i list pods -A
     --- exit Some(1)
     --- stderr
     error: you lack permissions for this run (user "badrights-patch" of the kubeconfig); nothing was changed

@@ -94,12 +94,8 @@ fn questions_about_the_cordons_of_others() {
     Warning: node/askback-b: annotations say that an evacuation has set its cordon (of run RUN) and its label
     exclude-from-external-load-balancers, but this machine has no record that you did this; reason: "disk swap"
     Restore node/askback-a, node/askback-b anyway? (y/N): error: refused to restore the nodes; nothing was changed
-      cause: node/askback-a: annotations say that an evacuation has set its cordon (of run RUN) and its label
-      exclude-from-external-load-balancers, but this machine has no record that you did this; reason: "disk swap"
-      cause: node/askback-b: annotations say that an evacuation has set its cordon (of run RUN) and its label
-      exclude-from-external-load-balancers, but this machine has no record that you did this; reason: "disk swap"
-      hint: re-run with --yes to restore them anyway, or name only one node in each command
-      hint: kubectl evacuate askback-a askback-b --uncordon --yes
+      hint: name only one node in each command, or restore them all anyway:
+          kubectl evacuate askback-a askback-b --uncordon --yes
     --- exit Some(3)
     "#);
     assert!(place.is_cordoned());

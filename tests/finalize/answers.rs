@@ -181,7 +181,8 @@ fn a_webhook_that_is_away_for_seconds() {
     backend.down(true);
     // The API server sees a closed connection or none, which are different findings.
     diagnosed(scene.cluster, &["cm/a", "-n", "away"], "webhook-down").says("guard.example.com");
-    scene.delete();
+    // finalize is patient only in the first seconds of a deletion, and a busy namespace controller can use them up.
+    kubectl(scene.cluster, &["delete", "namespace", "away", "--wait=false"]);
     let going = command(scene.cluster, &["ns", "away", "--force-up-to=finalize"]);
     let going = std::thread::spawn(move || run(going));
     std::thread::sleep(std::time::Duration::from_secs(5));

@@ -200,7 +200,6 @@ fn s35_a_dependent_outside_of_the_namespace() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        has to be fixed before 1 other cause
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: namespace/s35 is deleted in the foreground and waits for storageclass.storage.k8s.io/s35

@@ -176,7 +176,6 @@ fn s08_a_definition_that_waits_for_its_objects() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        has to be fixed before 1 other cause
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: customresourcedefinition.apiextensions.k8s.io/widgets.s08.example.com waits until its objects are deleted: widget.s08.example.com s08/w

@@ -129,7 +129,6 @@ fn s12_the_deepest_dependent_is_the_one_that_holds() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        has to be fixed before 1 other cause
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: configmap s12/owner is deleted in the foreground and waits for configmap s12/child

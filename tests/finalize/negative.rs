@@ -83,7 +83,6 @@ fn a_claim_that_a_pod_that_has_ended_names() {
     persistentvolumeclaim ended/data has been Terminating for TIME: 1 cause holds it
     * pod ended/done has finished, but still refers to persistentvolumeclaim ended/data
         blocks the deletion of persistentvolumeclaim ended/data
-        has to be fixed before 1 other cause
         possible steps:
           evict-user  evict pod ended/done
       after that: persistentvolumeclaim ended/data is in use by pod done

@@ -64,7 +64,6 @@ fn s09_a_volume_that_a_pod_uses() {
     persistentvolume/s09 has been Terminating for TIME: 1 cause holds it
     * pod s09/user uses persistentvolumeclaim s09/data
         blocks the deletion of persistentvolumeclaim s09/data
-        has to be fixed before 1 other cause
         possible steps:
           evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolume/s09 is bound to persistentvolumeclaim s09/data, which has to be deleted first
@@ -76,7 +75,6 @@ fn s09_a_volume_that_a_pod_uses() {
     persistentvolumeclaim s09/data has been Terminating for TIME: 1 cause holds it
     * pod s09/user uses persistentvolumeclaim s09/data
         blocks the deletion of persistentvolumeclaim s09/data
-        has to be fixed before 1 other cause
         possible steps:
           evict-user  evict pod s09/user; no controller re-creates it, so finalize saves it first
       after that: persistentvolumeclaim s09/data is in use by pod user
@@ -193,7 +191,6 @@ fn s23_a_device_that_is_reserved_for_a_pod() {
     resourceclaim.resource.k8s.io s23-device/device has been Terminating for TIME: 1 cause holds it
     * pod s23-device/user uses resourceclaim.resource.k8s.io s23-device/device
         blocks the deletion of resourceclaim.resource.k8s.io s23-device/device
-        has to be fixed before 1 other cause
         possible steps:
           evict-user  evict pod s23-device/user; no controller re-creates it, so finalize saves it first
       after that: resourceclaim.resource.k8s.io s23-device/device is in use by pod s23-device/user

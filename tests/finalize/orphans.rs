@@ -170,8 +170,10 @@ fn a_clean_up_that_was_cut_off_goes_on() {
     assert_run!(finalize(scene.cluster, &["orphans", "halfway"]).expect(1), @"
     --- stderr
     error: namespace/halfway was re-created to delete its orphans, and still exists
-      hint: kubectl finalize orphans halfway --clean
-      hint: kubectl finalize ns halfway
+      hint: to continue:
+          kubectl finalize orphans halfway --clean
+      hint: to see what holds it:
+          kubectl finalize ns halfway
     --- exit Some(1)
     ");
     assert_run!(finalize(scene.cluster, &["orphans", "halfway", "--clean"]).expect(3), @"

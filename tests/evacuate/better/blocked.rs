@@ -57,10 +57,15 @@ fn b04_names_the_blocking_budget() {
     ns.wait_pdb_allows("web", 0);
     let mark = cluster.audit().mark();
     let live = Live::start(command(cluster, &[&a]));
-    // One warning before the first change, and one when the eviction is blocked.
-    wait_for("the warnings", testsupport::DEFAULT_TIMEOUT, || {
-        (live.said().matches("late-0").count() >= 2).then_some(())
+    wait_for("the reminder", testsupport::DEFAULT_TIMEOUT, || {
+        live.said().contains("b04/web has blocked the eviction").then_some(())
     });
+    assert_eq!(
+        live.said().matches("late-0").count(),
+        1,
+        "the wait repeats the cause: {}",
+        live.said()
+    );
     assert!(
         evictions(&ns, mark).len() <= 1,
         "a shut budget is asked at most by one pod at a time"
@@ -69,9 +74,9 @@ fn b04_names_the_blocking_budget() {
     // old one go, the budget counts it as evicted for two minutes.
     ns.scale("apps/v1/StatefulSet", "web", 4);
     let mut ran = live.finish().expect(0);
-    // On a slow server, the wait of the second pod is reported too.
-    let second = regex::Regex::new("(?m)^Warning: budget b04/web .* the eviction of b04/web-1.*\n").unwrap();
-    ran.stderr = second.replace_all(&ran.stderr, "").into_owned();
+    // What the rest of the wait reports depends on the speed of the server.
+    let later = regex::Regex::new("(?m)^(Warning: )?budget b04/web (blocks|has blocked) .*\n").unwrap();
+    ran.stderr = later.replace_all(&ran.stderr, "").into_owned();
     assert_run!(in_any_order(&wherever(&ran)), @"
     evicting pod b04/web-0
     evicting pod b04/web-1
@@ -82,7 +87,6 @@ fn b04_names_the_blocking_budget() {
     --- stderr
     Warning: budget b04/web (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 2; not Ready: late-0 (b04/web-0, b04/web-1)
       hint: evacuate waits until the budget allows it
-    Warning: budget b04/web blocks the eviction of b04/web-0: it needs 2 healthy pods and has 2; not Ready: late-0
     b04-a: drained in TIME; 2 pods removed: WHERE
       hint: after the maintenance:
           kubectl evacuate b04-a --uncordon
@@ -134,13 +138,13 @@ fn b07_two_budgets_on_one_pod_are_explained_and_the_others_go_on() {
     ns.wait_pods_ready(2);
     let (before, mark) = (living(&ns), cluster.audit().mark());
     let ran = evacuate(cluster, &[&a]).expect(3);
-    assert_run!(ran, @r#"
-        --- stderr
-        error: refused to evacuate b07-a; nothing was changed
-          cause: 2 budgets match this pod (tier, web), which the eviction API does not support: b07/web-0
-          hint: make their selectors disjoint, or delete one of them
-        --- exit Some(3)
-        "#);
+    assert_run!(ran, @"
+    --- stderr
+    error: refused to evacuate b07-a; nothing was changed
+      cause: 2 budgets (tier, web) match the same pods, which the eviction API does not support: b07/web-0
+      hint: make their selectors disjoint, or delete one of them
+    --- exit Some(3)
+    ");
     assert_eq!(
         (writes(&ns, mark), living(&ns), is_cordoned(cluster, &a)),
         (vec![], before, false)
@@ -152,7 +156,7 @@ fn b07_two_budgets_on_one_pod_are_explained_and_the_others_go_on() {
     evicting pod b07/free-0
     pod/free-0 evicted
     --- stderr
-    Warning: 2 budgets match this pod (tier, web), which the eviction API does not support: b07/web-0
+    Warning: 2 budgets (tier, web) match the same pods, which the eviction API does not support: b07/web-0
       hint: make their selectors disjoint, or delete one of them
     Note: 2 workloads have only one replica, so each is down until its replacement is Ready: b07/free-0, b07/web-0
     b07-a: not drained in TIME; 1 pod removed: 1 to b07-b; 1 pod remaining

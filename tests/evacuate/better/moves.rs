@@ -81,7 +81,7 @@ fn b10_a_pod_that_is_pinned_to_the_node_comes_back_and_is_reported() {
     let ran = evacuate(cluster, &[&a, "--timeout=60s"]).expect(4);
     // The number of replacements depends on the timing.
     let warned = ran.stderr.lines().find(|line| line.starts_with("Warning: a pod of"));
-    assert_text!(warned.unwrap_or_else(|| panic!("{}", ran.text())), @"Warning: pod b10p/web-HASH came back to node/b10p-a although the node is cordoned: its template sets spec.nodeName; evacuate leaves it there");
+    assert_text!(warned.unwrap_or_else(|| panic!("{}", ran.text())), @"Warning: a pod of ReplicaSet b10p/web came back to node/b10p-a although the node is cordoned: its template sets spec.nodeName; evacuate leaves it there");
     let asked = crate::scene::evictions(&ns, mark).len();
     // The API server stores times in whole seconds, so the number of evictions is not exact.
     assert!(asked < 60, "{asked}: {}", ran.text());
@@ -113,9 +113,7 @@ fn b10_a_pod_that_tolerates_the_cordon_comes_back_and_is_reported_once() {
     --- stderr
     Warning: 3 pods tolerate the cordon and may return to the node: b10/agent-HASH, b10/agent-HASH, b10/agent-HASH
       hint: the node may never be empty; remove the toleration, or scale down
-    Warning: pod b10/agent-HASH came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
-    Warning: pod b10/agent-HASH came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
-    Warning: pod b10/agent-HASH came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
+    Warning: a pod of ReplicaSet b10/agent came back to node/b10-a because it tolerates node.kubernetes.io/unschedulable; evacuate leaves it there
     error: unable to drain node "b10-a": 3 pods came back to it; change the workload, or leave its pods out with --pod-selector
     b10-a: not drained in TIME; 3 pods removed: 3 to b10-a
       hint: it stays cordoned; re-run to continue, or restore it:

@@ -31,7 +31,6 @@ fn b11_a_server_dry_run_counts_what_the_budget_allows() {
     b11   web-0   evict   web   30s   fits on 1 node
     b11   web-1   evict later   web   30s   fits on 1 node
     b11   web-2   evict later   web   30s   fits on 1 node
-    budget/b11/web (maxUnavailable 1) needs 2 healthy pods and has 3: it allows 1 disruption now, and this run needs 3
     Note: budget b11/web (maxUnavailable 1) allows 1 eviction now, so these 3 pods need at least 3 rounds: b11/web-0, b11/web-1, b11/web-2
     Note: the run can take longer than 30s (the longest grace period, of pod b11/web-0), because budgets allow only some evictions at a time
     Note: the API server would evict any one of these pods; their budgets allow 1 now and 2 later
@@ -66,7 +65,6 @@ fn b11_a_blocked_budget_does_not_make_a_dry_run_loop() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     b11b   web-0   blocked   web   30s   fits on 1 node
     b11b   web-1   blocked   web   30s   fits on 1 node
-    budget/b11b/web (minAvailable 2) needs 2 healthy pods and has 2: it allows 0 disruptions now, and this run needs 2
     Refused: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all 2 pods that the budget selects (b11b/web-0, b11b/web-1)
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=10m
     Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because a blocked pod may never be allowed to leave
@@ -81,7 +79,6 @@ fn b11_a_blocked_budget_does_not_make_a_dry_run_loop() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     b11b   web-0   blocked   web   30s   fits on 1 node
     b11b   web-1   blocked   web   30s   fits on 1 node
-    budget/b11b/web (minAvailable 2) needs 2 healthy pods and has 2: it allows 0 disruptions now, and this run needs 2
     Warning: budget b11b/web (minAvailable 2) can never allow the eviction of these 2 pods: minAvailable 2 needs all 2 pods that the budget selects (b11b/web-0, b11b/web-1)
       hint: evacuate waits until you run more replicas or change the budget
     Note: the run can take longer than 30s (the longest grace period, of pod b11b/web-0), because a blocked pod may never be allowed to leave

@@ -115,8 +115,6 @@ fn b06_a_429_without_a_cause_is_throttling_and_no_budget() {
     pod/web-1 evicted
     --- stderr
     Warning: the API server is throttling requests (429); retrying in 1s
-    Warning: the API server is throttling requests (429); retrying in 1s
-    Warning: the API server is throttling requests (429); retrying in 1s
     b06-a: drained in TIME; 2 pods removed: WHERE
       hint: after the maintenance:
           kubectl evacuate b06-a --uncordon

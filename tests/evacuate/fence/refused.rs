@@ -147,7 +147,8 @@ fn b17_too_many_silent_nodes_speak_against_the_control_plane() {
     --- stderr
     error: refused to evacuate many-a; nothing was changed
       cause: 2 of 5 nodes have stopped reporting: the control plane may be cut off, and not the nodes
-      hint: check the control plane and its network first, or re-run with --powered-off=false to only evict the pods: they stay Terminating until the kubelet reports again; if you have checked that many-a, many-b are powered off, and not only unreachable, run 'kubectl evacuate many-a --force --powered-off --confirm-off=many-a,many-b'
+      hint: check the control plane and its network first, or re-run with --powered-off=false to only evict the pods: they stay Terminating until the kubelet reports again; if you have checked that many-a, many-b are powered off, and not only unreachable:
+          kubectl evacuate many-a --force --powered-off --confirm-off=many-a,many-b
     --- exit Some(3)
     ");
     assert!(!scene::is_cordoned(&cluster, &a));

@@ -74,10 +74,6 @@ pub fn budgets(cluster: &Cluster) {
     Refused: budget pdb/more (minAvailable 5) can never allow the eviction of this pod: minAvailable 5 needs more pods than the 1 that the budget selects (pdb/more-0)
     Refused: budget pdb/part (maxUnavailable 1) can never allow the eviction of this pod: maxUnavailable 1 is calculated from the 3 replicas of its controllers, but the budget selects only 1 (pdb/part-0)
     Warning: 1 pod will not be re-created: its controller ReplicaSet pdb/lost no longer exists (pdb/lost)
-    budget/pdb/failed (minAvailable 50%) cannot be counted: it allows 0 disruptions now, and this run needs 1
-    budget/pdb/more (minAvailable 5) needs 5 healthy pods and has 1: it allows 0 disruptions now, and this run needs 1
-    budget/pdb/part (maxUnavailable 1) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 1
-    budget/pdb/stale (minAvailable 1) needs 0 healthy pods and has 0: it allows 0 disruptions now, and this run needs 1
     error: refused to evacuate pdb-a; nothing was changed
     node/pdb-a: 4 pods leave, 3 cannot leave now
     pdb   failed-0   blocked   failed   30s   fits on 1 node
@@ -108,13 +104,12 @@ pub fn budgets(cluster: &Cluster) {
         let policy = format!("--on-blocked={policy}");
         evacuate(cluster, &["short-a", &policy, "--dry-run=client"]).text()
     });
-    assert_text!(said.concat(), @r"
+    assert_text!(said.concat(), @"
     --- stderr
     node/short-a: 2 pods cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     pdb-short   short-0   blocked   short   30s   fits on 1 node
     pdb-short   short-1   blocked   short   30s   fits on 1 node
-    budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Refused: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: re-run without --on-blocked=fail to wait until the budget allows it; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
     Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
@@ -126,7 +121,6 @@ pub fn budgets(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     pdb-short   short-0   blocked   short   30s   fits on 1 node
     pdb-short   short-1   blocked   short   30s   fits on 1 node
-    budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Warning: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: evacuate waits until the budget allows it; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
     Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave
@@ -141,7 +135,6 @@ pub fn budgets(cluster: &Cluster) {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     pdb-short   short-0   blocked   short   30s   fits on 1 node
     pdb-short   short-1   blocked   short   30s   fits on 1 node
-    budget/pdb-short/short (minAvailable 2) needs 2 healthy pods and has 1: it allows 0 disruptions now, and this run needs 2
     Warning: budget pdb-short/short (minAvailable 2) does not allow the eviction of these 2 pods now: it needs 2 healthy pods and has 1; not Ready: short-1; StatefulSet short has 2 of 3 pods (short-2 is missing) (pdb-short/short-0, pdb-short/short-1)
       hint: evacuate deletes pods blocked for 5m (sooner if --timeout is close), bypassing the budget; set its unhealthyPodEvictionPolicy to AlwaysAllow to evict pods that are not Ready at once
     Note: the run can take longer than 30s (the longest grace period, of pod pdb-short/short-0), because a blocked pod may never be allowed to leave

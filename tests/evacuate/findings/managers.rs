@@ -49,33 +49,20 @@ pub fn marks(cluster: &Cluster) {
     marks   keep-0   evict   30s   fits on 1 node
     marks   keep-1   evict   30s   fits on 1 node
     Warning: the cluster autoscaler and draino must not evict 2 pods (cluster-autoscaler.kubernetes.io/safe-to-evict=false): marks/keep-0, marks/keep-1
-      hint: evictions ignore this annotation; check with its owner
     Warning: the cluster autoscaler must let 1 pod finish (cluster-autoscaler.kubernetes.io/safe-to-evict=on-completion): marks/finish-0
-      hint: evictions ignore this annotation; check with its owner
     Warning: Karpenter must not disrupt 2 pods (karpenter.sh/do-not-disrupt=true): marks/keep-0, marks/keep-1
-      hint: evictions ignore this annotation; check with its owner
     Warning: older versions of Karpenter must not evict 2 pods (karpenter.sh/do-not-evict=true): marks/keep-0, marks/keep-1
-      hint: evictions ignore this annotation; check with its owner
     Warning: Cluster API must skip 2 pods when it drains (cluster.x-k8s.io/drain=skip): marks/keep-0, marks/keep-1
-      hint: evictions ignore this label; check with its owner
     Warning: Cluster API must let 1 pod finish when it drains (cluster.x-k8s.io/drain=wait-completed): marks/finish-0
-      hint: evictions ignore this label; check with its owner
     Warning: draino must not evict 2 pods (node-lifecycle.datadoghq.com/do-not-evict-pod=true): marks/keep-0, marks/keep-1
-      hint: evictions ignore this annotation; check with its owner
     Warning: the descheduler should avoid evicting 2 pods (descheduler.alpha.kubernetes.io/prefer-no-eviction): marks/keep-0, marks/keep-1
-      hint: evictions ignore this annotation; check with its owner
     Warning: Agones protects 2 pods from eviction (agones.dev/safe-to-evict=false): marks/keep-0, marks/keep-1
-      hint: evictions ignore this label; check with its owner
     Warning: the cluster autoscaler must not remove 1 node (cluster-autoscaler.kubernetes.io/scale-down-disabled=true): marks-a
-      hint: evictions ignore this annotation; check with its owner
     Warning: Karpenter must not disrupt 1 node (karpenter.sh/do-not-disrupt=true): marks-a
-      hint: evictions ignore this annotation; check with its owner
     Warning: older versions of Karpenter must not consolidate 1 node (karpenter.sh/do-not-consolidate=true): marks-a
-      hint: evictions ignore this annotation; check with its owner
     Warning: draino must ignore 1 node (node-lifecycle.datadoghq.com/enabled=false): marks-a
-      hint: evictions ignore this label; check with its owner
     Warning: medik8s must not remediate 1 node, as during maintenance (remediation.medik8s.io/exclude-from-remediation=true): marks-a
-      hint: evictions ignore this label; check with its owner
+      hint: evictions ignore such labels and annotations, so check with their owners
     Note: this run evicts all Ready replicas of StatefulSet marks/keep, and the last one waits for a Ready replacement: marks/keep-0, marks/keep-1
     Note: StatefulSet marks/finish has only one replica, so it is down until its replacement is Ready: marks/finish-0
     Note: the run takes at most 30s (the longest grace period, of pod marks/finish-0)
@@ -171,7 +158,6 @@ pub fn managers(cluster: &Cluster) {
     Warning: the kubelet reports 1 node as not Ready: by-b
       hint: pods there can still terminate gracefully, but may take longer
     Warning: the cluster autoscaler is removing 1 node (taint ToBeDeletedByClusterAutoscaler): by-c
-      hint: it drains and deletes the node itself
     Warning: Karpenter is replacing 1 node (taint karpenter.sh/disrupted): by-d
       hint: it drains and deletes the node itself
     Warning: Cluster API manages 1 node (machine worker-1): by-e
@@ -179,7 +165,6 @@ pub fn managers(cluster: &Cluster) {
     Warning: Karpenter manages 1 node (node pool default): by-f
       hint: it may add or remove nodes meanwhile; to remove the node, delete its NodeClaim
     Warning: kured has locked 1 node for a reboot (daemonset medik8s-leases/kured): by-g
-      hint: wait for the reboot: kured uncordons the node afterwards, even during this run
     Warning: kured is about to reboot 1 node: by-h
       hint: wait for the reboot: kured uncordons the node afterwards, even during this run
     Warning: the node maintenance operator is maintaining 1 node (nodemaintenance repair): by-j

@@ -109,7 +109,6 @@ pub fn missed(cluster: &Cluster) {
     two   stays0-0   evict   30s   fits on 1 node
     two   stays1-0   evict   30s   fits on 1 node
     Warning: no other node can run the replacement of this pod: the volume of its claim disk0 (kubernetes.io/hostname=two) excludes two-spare (two/disk0-0)
-      hint: move its data to a volume that other nodes can use
     Warning: no other node can run the replacement of this pod: the volume of its claim disk1 (kubernetes.io/hostname=two) excludes two-spare (two/disk1-0)
       hint: move its data to a volume that other nodes can use
     Warning: this run evicts all 2 Ready replicas of cluster DNS: two/dns0-0, two/dns1-0

@@ -40,7 +40,7 @@ pub fn webhooks(cluster: &Cluster) {
             hook("x.eviction-autoscaler.azure.com", "guard", "Ignore"),
         ]}),
     );
-    assert_run!(shown(cluster, &["hooks-a"]), @r"
+    assert_run!(shown(cluster, &["hooks-a"]), @"
     node/hooks-a cordoned (dry run)
     evicting pod hooks/web-0 (dry run)
     node/hooks-a drained (dry run)
@@ -53,15 +53,10 @@ pub fn webhooks(cluster: &Cluster) {
     Warning: the only ready backend of webhook here.example.com (service hooks/guard, failurePolicy Fail) runs on the node to be drained: guards
       hint: without a backend, every eviction that it intercepts is rejected; start one on another node first
     Note: webhook may.example.com intercepts evictions: it may deny them (guards)
-      hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: webhook evictions.kubevirt.io intercepts evictions: KubeVirt denies evictions of virtual machines (429) and migrates them instead (guards)
-      hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: webhook strimzi-drain-cleaner.strimzi.io intercepts evictions: the Strimzi drain cleaner denies evictions of Kafka pods and lets the operator roll them (guards)
-      hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: webhook may-change.example.com intercepts evictions: it may change them (changers)
-      hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: webhook mpodseviction.pod-graceful-drain.io intercepts evictions: pod-graceful-drain turns evictions into dry runs and deletes the pods later (changers)
-      hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: webhook x.eviction-autoscaler.azure.com intercepts evictions: the eviction autoscaler scales up workloads that a budget blocks (changers)
       hint: evacuate retries an eviction that a webhook denies, as it does with budgets
     Note: StatefulSet hooks/web has only one replica, so it is down until its replacement is Ready: hooks/web-0

@@ -71,14 +71,13 @@ fn p05_two_budgets_are_explained() {
         place.ns.wait_pdb_allows(name, 1);
     }
     let ran = place.evacuate(&[]).expect(3);
-    assert_run!(ran, @r#"
+    assert_run!(ran, @"
     --- stderr
     error: refused to evacuate p05-a; nothing was changed
-      cause: 2 budgets match this pod (one, two), which the eviction API does not support: p05/db-0
-      cause: 2 budgets match this pod (one, two), which the eviction API does not support: p05/db-1
+      cause: 2 budgets (one, two) match the same pods, which the eviction API does not support: p05/db-0, p05/db-1
       hint: make their selectors disjoint, or delete one of them
     --- exit Some(3)
-    "#);
+    ");
     place.assert_untouched();
 
     // evacuate evicts the other pods, and names the remaining one at the end.
@@ -88,9 +87,7 @@ fn p05_two_budgets_are_explained() {
     evicting pod p05/web-0
     pod/web-0 evicted
     --- stderr
-    Warning: 2 budgets match this pod (one, two), which the eviction API does not support: p05/db-0
-      hint: make their selectors disjoint, or delete one of them
-    Warning: 2 budgets match this pod (one, two), which the eviction API does not support: p05/db-1
+    Warning: 2 budgets (one, two) match the same pods, which the eviction API does not support: p05/db-0, p05/db-1
       hint: make their selectors disjoint, or delete one of them
     Note: StatefulSet p05/web has only one replica, so it is down until its replacement is Ready: p05/web-0
     p05-a: not drained in TIME; 1 pod removed: 1 to p05-b; 2 pods remaining

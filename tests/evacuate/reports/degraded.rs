@@ -77,7 +77,11 @@ fn r05_a_node_whose_annotations_are_at_their_limit() {
     r05-full   slow-HASH   evict   30s   fits on 1 node
     Note: Deployment r05-full/slow has only one replica, so it is down until its replacement is Ready: r05-full/slow-HASH
     Note: the run takes at most 30s (the longest grace period, of pod r05-full/slow-HASH)
-    Warning: evacuate can cordon node/r05-full-a only without annotations, because the server refuses them: Node "r05-full-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-full-a', then 'kubectl evacuate r05-full-a --uncordon', which removes only the conditions
+    Warning: evacuate can cordon node/r05-full-a only without annotations, because the server refuses them: Node "r05-full-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why
+      hint: to undo the cordon later:
+          kubectl uncordon r05-full-a
+        then remove the conditions:
+          kubectl evacuate r05-full-a --uncordon
     --- exit Some(0)
     "#);
     assert!(!place.is_cordoned() && lock(cluster, &place.node).is_none());
@@ -96,7 +100,11 @@ fn r05_a_node_whose_annotations_are_at_their_limit() {
     node/r05-full-a drained
     --- stderr
     Note: Deployment r05-full/slow has only one replica, so it is down until its replacement is Ready: r05-full/slow-HASH
-    Warning: evacuate can cordon node/r05-full-a only without annotations, because the server refuses them: Node "r05-full-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-full-a', then 'kubectl evacuate r05-full-a --uncordon', which removes only the conditions
+    Warning: evacuate can cordon node/r05-full-a only without annotations, because the server refuses them: Node "r05-full-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why
+      hint: to undo the cordon later:
+          kubectl uncordon r05-full-a
+        then remove the conditions:
+          kubectl evacuate r05-full-a --uncordon
     r05-full-a: drained in TIME; 1 pod removed: WHERE
       hint: after the maintenance:
           kubectl evacuate r05-full-a --uncordon
@@ -137,12 +145,15 @@ fn r05_a_policy_that_forbids_annotations_allows_the_cordon_and_the_way_back() {
     node/r05-policy-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r05-policy   web-HASH   blocked   web   30s   fits on 1 node
-    budget/r05-policy/web (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
     Warning: budget r05-policy/web (minAvailable 1) can never allow the eviction of this pod: the budget has minAvailable 1 and selects only one pod (r05-policy/web-HASH)
       hint: re-run with --surge to scale Deployments up temporarily; otherwise evacuate waits until you run more replicas or change the budget
     Note: Deployment r05-policy/web has only one replica, so it is down until its replacement is Ready: r05-policy/web-HASH
     Note: the run can take longer than 30s (the longest grace period, of pod r05-policy/web-HASH), because a blocked pod may never be allowed to leave
-    Warning: evacuate can cordon node/r05-policy-a only without annotations, because the server refuses them: nodes "r05-policy-a" is forbidden: ValidatingAdmissionPolicy 'r05-frozen' with binding 'r05-frozen' denied request: r05-frozen says no. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-policy-a', then 'kubectl evacuate r05-policy-a --uncordon', which removes only the conditions
+    Warning: evacuate can cordon node/r05-policy-a only without annotations, because the server refuses them: nodes "r05-policy-a" is forbidden: ValidatingAdmissionPolicy 'r05-frozen' with binding 'r05-frozen' denied request: r05-frozen says no. So the node does not show who cordoned it and why
+      hint: to undo the cordon later:
+          kubectl uncordon r05-policy-a
+        then remove the conditions:
+          kubectl evacuate r05-policy-a --uncordon
     Warning: the API server would refuse the eviction now: The disruption budget web needs 1 healthy pods and has 1 currently (r05-policy/web-HASH)
     Note: node/r05-policy-a would wait: 1 pod would stay on it until its budget allows the eviction
     --- exit Some(0)
@@ -265,7 +276,11 @@ fn r05_without_the_right_to_write_leases_the_lock_is_an_annotation() {
     node/r05-none-a cordoned
     node/r05-none-a drained
     --- stderr
-    Warning: evacuate can cordon node/r05-none-a only without annotations, because the server refuses them: Node "r05-none-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-none-a', then 'kubectl evacuate r05-none-a --uncordon', which removes only the conditions
+    Warning: evacuate can cordon node/r05-none-a only without annotations, because the server refuses them: Node "r05-none-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why
+      hint: to undo the cordon later:
+          kubectl uncordon r05-none-a
+        then remove the conditions:
+          kubectl evacuate r05-none-a --uncordon
     Warning: another run can work on the node at the same time, because this run cannot lock it: it cannot write a Lease in namespace kube-public (not allowed), nor an annotation on the node
     r05-none-a: drained in TIME; 0 pods removed
       hint: after the maintenance:
@@ -352,8 +367,14 @@ fn r05_a_dead_node_whose_annotations_are_at_their_limit() {
     Warning: node/r05-dead-a is unreachable (Ready is Unknown for TIME, it has no Lease) and confirmed to be powered off: evacuate uses the taint node.kubernetes.io/out-of-service to remove 1 pod, and then removes the taint; disruption budgets do not apply
     Warning: 1 pod will not be re-created: its controller ReplicaSet r05-dead/gone no longer exists (r05-dead/stuck)
       hint: evacuate saves it first, and then shows how to restore it
-    Warning: evacuate can cordon node/r05-dead-a only without annotations, because the server refuses them: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why. To undo the cordon later, run 'kubectl uncordon r05-dead-a', then 'kubectl evacuate r05-dead-a --uncordon', which removes only the conditions
-    Warning: node/r05-dead-a is tainted without an annotation, because the server refuses it: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. If this run is interrupted, the taint stays: 'kubectl taint node r05-dead-a node.kubernetes.io/out-of-service-' removes it
+    Warning: evacuate can cordon node/r05-dead-a only without annotations, because the server refuses them: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. So the node does not show who cordoned it and why
+      hint: to undo the cordon later:
+          kubectl uncordon r05-dead-a
+        then remove the conditions:
+          kubectl evacuate r05-dead-a --uncordon
+    Warning: node/r05-dead-a is tainted without an annotation, because the server refuses it: Node "r05-dead-a" is invalid: metadata.annotations: Too long: may not be more than 262144 bytes. If this run is interrupted, the taint stays
+      hint: to remove it then:
+          kubectl taint node r05-dead-a node.kubernetes.io/out-of-service-
     r05-dead-a: drained in TIME; 1 pod removed: 1 without a replacement
       hint: after the maintenance:
           kubectl evacuate r05-dead-a --uncordon

@@ -176,8 +176,8 @@ fn r47_a_forged_cordon_is_not_lifted_with_many_others() {
     --- stderr
     error: refused to restore the nodes; nothing was changed
       cause: node/r47-bulk-q: annotations say that an evacuation has set its cordon (of run RUN), but this machine has no record that you did this
-      hint: re-run with --yes to restore them anyway, or name only one node in each command
-      hint: kubectl evacuate --selector=r47=bulk --uncordon --yes
+      hint: name only one node in each command, or restore them all anyway:
+          kubectl evacuate --selector=r47=bulk --uncordon --yes
     --- exit Some(3)
     ");
     assert!(is_cordoned(cluster, &quarantined));

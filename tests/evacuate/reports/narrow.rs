@@ -71,7 +71,6 @@ fn r44_managed_fields_of_a_tenant_end_no_list() {
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r44-fields   web-HASH   evict   web   30s   fits on 1 node
     r44-fields   web-HASH   evict later   web   30s   fits on 1 node
-    budget/r44-fields/web (minAvailable 1) needs 1 healthy pod and has 2: it allows 1 disruption now, and this run needs 2
     Note: budget r44-fields/web (minAvailable 1) allows 1 eviction now, so these 2 pods need at least 2 rounds: r44-fields/web-HASH, r44-fields/web-HASH
     Note: the run can take longer than 30s (the longest grace period, of pod r44-fields/web-HASH), because budgets allow only some evictions at a time
     Note: the API server would evict any one of these pods; their budgets allow 1 now and 1 later
@@ -299,7 +298,8 @@ fn r11_pods_of_one_namespace_are_too_few() {
     assert_run!(ran, @r#"
     --- stderr
     Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:r11-ns:drainer" cannot list resource "pods" in API group "" at the cluster scope
-      hint: evacuate must list the pods of a node in all namespaces; check with: kubectl auth can-i list pods -A
+      hint: evacuate must list the pods of a node in all namespaces; to check that you can:
+          kubectl auth can-i list pods -A
     --- exit Some(1)
     "#);
     place.assert_untouched();

@@ -133,7 +133,7 @@ fn r01_an_operator_swaps_budgets_after_the_cordon() {
     assert_run!(ran, @"
     --- stderr
     error: refused to evacuate r01-both-a; nothing was changed
-      cause: 2 budgets match this pod (pg-all, pg-primary), which the eviction API does not support; the operator of Cluster pg (r01.example.com) can change that: r01-both/pg-1
+      cause: 2 budgets (pg-all, pg-primary) match the same pods, which the eviction API does not support; the operator of Cluster pg (r01.example.com) can change that: r01-both/pg-1
       hint: re-run without --on-blocked=fail to cordon the node and wait for the operator; otherwise make their selectors disjoint, or delete one of them
     --- exit Some(3)
     ");
@@ -144,7 +144,7 @@ fn r01_an_operator_swaps_budgets_after_the_cordon() {
     node/r01-both-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r01-both   pg-1   blocked   30s   fits on 1 node
-    Warning: 2 budgets match this pod (pg-all, pg-primary), which the eviction API does not support; the operator of Cluster pg (r01.example.com) can change that: r01-both/pg-1
+    Warning: 2 budgets (pg-all, pg-primary) match the same pods, which the eviction API does not support; the operator of Cluster pg (r01.example.com) can change that: r01-both/pg-1
       hint: evacuate cordons the node and waits for the operator; --timeout limits the wait, and --on-blocked=fail refuses instead; otherwise make their selectors disjoint, or delete one of them
     Note: the run can take longer than 30s (the longest grace period, of pod r01-both/pg-1), because a blocked pod may never be allowed to leave
     Note: node/r01-both-a would wait: 1 pod would stay on it until its budget allows the eviction
@@ -188,7 +188,6 @@ fn r01_pods_of_an_operator_that_are_pinned_to_a_host() {
     node/r01-pinned-a: 1 pod cannot leave now
     NAMESPACE   POD   ACTION   BUDGET   GRACE   ROOM
     r01-pinned   osd-HASH   blocked   osd   30s   fits on no other node
-    budget/r01-pinned/osd (minAvailable 1) needs 1 healthy pod and has 1: it allows 0 disruptions now, and this run needs 1
     Warning: the last Ready replica of Deployment r01-pinned/osd fits on no other node: its nodeSelector kubernetes.io/hostname=r01-pinned-a excludes r01-pinned-b (r01-pinned/osd-HASH)
       hint: remove the host name from its nodeSelector
     Warning: budget r01-pinned/osd (minAvailable 1) does not allow the eviction of this pod now: the budget has minAvailable 1 and selects only one pod; the operator of Cluster rook (r01.example.com) can change that; its node selector kubernetes.io/hostname pins it to the node, so its replacement stays Pending until the node is back (r01-pinned/osd-HASH)

@@ -241,7 +241,6 @@ fn r12_rounds_of_a_budget_take_longer() {
     r12w   web-0   evict   web   30s   fits on 1 node
     r12w   web-1   evict later   web   30s   fits on 1 node
     r12w   web-2   evict later   web   30s   fits on 1 node
-    budget/r12w/web (maxUnavailable 1) needs 2 healthy pods and has 3: it allows 1 disruption now, and this run needs 3
     Note: budget r12w/web (maxUnavailable 1) allows 1 eviction now, so these 3 pods need at least 3 rounds: r12w/web-0, r12w/web-1, r12w/web-2
     Note: the run can take longer than 30s (the longest grace period, of pod r12w/web-0), because budgets allow only some evictions at a time
     --- exit Some(0)
@@ -297,7 +296,7 @@ fn r13_what_was_said_before_the_run_is_not_said_again() {
     }
     let ran = place.evacuate(&["--on-blocked=wait", "--timeout=6s"]).expect(5);
     assert_text!(&ran.stderr, @"
-    Warning: 2 budgets match this pod (one, two), which the eviction API does not support: r13w/web-0
+    Warning: 2 budgets (one, two) match the same pods, which the eviction API does not support: r13w/web-0
       hint: make their selectors disjoint, or delete one of them
     Warning: budget r13w/db (maxUnavailable 0) can never allow the eviction of this pod: maxUnavailable 0 allows no eviction at all (r13w/db-0)
       hint: evacuate waits until you change the budget

@@ -101,7 +101,6 @@ fn r02_a_deployment_has_fewer_pods_than_it_wants() {
     r02-quota   web-HASH   blocked   web   30s   fits on 1 node
     r02-quota   web-HASH   blocked   web   30s   fits on 1 node
     r02-quota   web-HASH   blocked   web   30s   fits on 1 node
-    budget/r02-quota/web (minAvailable 3) needs 3 healthy pods and has 3: it allows 0 disruptions now, and this run needs 3
     Warning: budget r02-quota/web (minAvailable 3) does not allow the eviction of these 3 pods now: it needs 3 healthy pods and has 3; Deployment web has 3 of 4 pods; it cannot create more: pods "web-HASH" is forbidden: exceeded quota: few, requested: pods=1, used: pods=3, limited: pods=3 (r02-quota/web-HASH, r02-quota/web-HASH, r02-quota/web-HASH)
       hint: evacuate waits until the budget allows it
     Note: the run can take longer than 30s (the longest grace period, of pod r02-quota/web-HASH), because a blocked pod may never be allowed to leave
@@ -109,14 +108,7 @@ fn r02_a_deployment_has_fewer_pods_than_it_wants() {
     --- exit Some(0)
     "#);
     let live = place.start(&[]);
-    // One warning before the first change, and one when the eviction is blocked.
-    wait_for("the warnings", DEFAULT_TIMEOUT, || {
-        let said = live.said();
-        let warned = said
-            .lines()
-            .filter(|line| line.starts_with("Warning: budget r02-quota/web "));
-        (warned.count() >= 2).then_some(())
-    });
+    wait_for("the cordon", DEFAULT_TIMEOUT, || place.is_cordoned().then_some(()));
     place.cluster().delete("v1/ResourceQuota", "r02-quota", "few");
     // Its controller would try again itself, but after longer and longer pauses.
     for set in place.ns.list("apps/v1/ReplicaSet") {
@@ -214,7 +206,6 @@ fn r03_bare_pods_that_a_budget_cannot_count() {
     r03-max   one   blocked   bare   30s   not replaced: it has no controller
     r03-max   three   blocked   bare   30s   not replaced: it has no controller
     r03-max   two   blocked   bare   30s   not replaced: it has no controller
-    budget/r03-max/bare (maxUnavailable 1) cannot tell how many pods there should be, and finds 3 healthy: it allows 0 disruptions now, and this run needs 3
     Refused: budget r03-max/bare (maxUnavailable 1) can never allow the eviction of these 3 pods: maxUnavailable 1 is calculated from the replicas of controllers, and its 3 pods have none (r03-max/one, r03-max/three, r03-max/two)
       hint: set minAvailable to a number, which needs no controllers; or re-run with --on-blocked=wait to wait until that is done
     Warning: deleting Pods that declare no controller: r03-max/one, r03-max/three, r03-max/two
@@ -228,7 +219,6 @@ fn r03_bare_pods_that_a_budget_cannot_count() {
     r03-max   one   blocked   bare   30s   not replaced: it has no controller
     r03-max   three   blocked   bare   30s   not replaced: it has no controller
     r03-max   two   blocked   bare   30s   not replaced: it has no controller
-    budget/r03-max/bare (maxUnavailable 1) cannot tell how many pods there should be, and finds 3 healthy: it allows 0 disruptions now, and this run needs 3
     Warning: deleting Pods that declare no controller: r03-max/one, r03-max/three, r03-max/two
     Warning: budget r03-max/bare (maxUnavailable 1) can never allow the eviction of these 3 pods: maxUnavailable 1 is calculated from the replicas of controllers, and its 3 pods have none (r03-max/one, r03-max/three, r03-max/two)
       hint: evacuate waits until you set minAvailable to a number, which needs no controllers
@@ -280,7 +270,6 @@ fn r03_a_number_is_counted_without_controllers() {
     Warning: budget r03-number/bare (minAvailable 2) allows 1 eviction, then waits for a replacement that no controller creates: r03-number/three, r03-number/two
       hint: re-create the pods, change the budget, or re-run with --on-blocked=delete-after=10m
     error: cannot evict pod r03-number/three: budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
-    error: cannot evict pod r03-number/two: budget bare can never allow its eviction: minAvailable 2 needs all 2 pods that the budget selects
     error: unable to drain node "r03-number-a": 2 pods remain on it
     r03-number-a: not drained in TIME; 1 pod removed: 1 without a replacement; 2 pods remaining
       hint: it stays cordoned; re-run to continue, or restore it:

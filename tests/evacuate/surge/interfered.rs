@@ -45,7 +45,6 @@ fn surge_whose_rights_are_taken_away_is_not_called_done() {
     --- stderr
     Warning: this run cannot write a Lease in namespace kube-public (not allowed), so it locks the node with an annotation; the Role kubectl-evacuate-lock gives this permission
     error: cannot evict pod surge-taken/web-HASH: evacuate stopped the surge of deployment.apps surge-taken/web: cannot read it, its pods and its autoscalers: REFUSAL
-    Warning: evacuate stopped the surge of deployment.apps surge-taken/web: cannot read it, its pods and its autoscalers: REFUSAL
     error: unable to drain node "surge-taken-a": 1 pod remains on it
     surge-taken-a: not drained in TIME; 0 pods removed; 1 pod remaining
       hint: it stays cordoned; re-run to continue, or restore it:

@@ -86,6 +86,7 @@ fn surge_is_refused_for_many_reasons() {
     let ran = place.evacuate(&["--surge"]).expect(3);
     // Workloads are sorted by their UIDs.
     assert_text!(scene::sorted(&ran.stderr).join("\n"), @"
+          kubectl -n surge-no rollout resume deployment/paused
       cause: --surge cannot move deployment.apps surge-no/disk: its volume claim disk can be used on one node only (surge-no/disk-HASH)
       cause: --surge cannot move deployment.apps surge-no/managed: Scaler night manages the limits of its autoscaler and would undo the surge (surge-no/managed-HASH)
       cause: --surge cannot move deployment.apps surge-no/never-more: its maxSurge is 0: it must not run extra pods (surge-no/never-more-HASH)
@@ -102,7 +103,7 @@ fn surge_is_refused_for_many_reasons() {
       hint: no replacement can start first: its nodeSelector kubernetes.io/hostname=surge-no-a excludes surge-no-b; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage
       hint: no replacement can start first: its volume claim disk can be used on one node only; change the budget, or re-run with --on-blocked=delete-after=1s to accept the outage
       hint: remove the host name from its nodeSelector
-      hint: resume the rollout: kubectl -n surge-no rollout resume deployment/paused
+      hint: resume the rollout:
       hint: run more replicas, change the budget, or re-run with --on-blocked=wait or --on-blocked=delete-after=10m
       hint: to accept the outage, re-run with --allow-outage
     error: refused to evacuate surge-no-a; nothing was changed

@@ -196,7 +196,8 @@ fn r28_paused_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          by hand     resume the controller: kubectl annotate buckets.r28.upbound.example.com/b -n r28-paused crossplane.io/paused-
+          by hand     resume the controller:
+              kubectl annotate buckets.r28.upbound.example.com/b -n r28-paused crossplane.io/paused-
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: its purpose is unknown
@@ -214,7 +215,8 @@ fn r28_paused_objects() {
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
         possible steps:
-          by hand     resume the controller: kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
+          by hand     resume the controller:
+              kubectl patch clusters.cluster.x-k8s.io c -n r28-paused --type=merge -p '{"spec":{"paused":false}}'
           strip       [leaves resources outside of the cluster] remove this finalizer; the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code) (--force-up-to=strip --even-if-alive)
       hint: try the steps marked 'by hand' above first
       hint: as a last resort, re-run with --force-up-to=strip --even-if-alive to remove the finalizer: the machine, network or control plane stays outside of the cluster, and is billed (not verified in the source code)

@@ -55,7 +55,6 @@ fn r45_a_webhook_that_a_tenant_makes_time_out() {
         https://127.0.0.1:PORT: state unknown (the API server calls it by URL)
         Post "https://127.0.0.1:PORT/?timeout=TIME": context deadline exceeded
         blocks the deletion of configmap r45-slow/slow
-        has to be fixed before 1 other cause
         possible steps:
           by hand     find out why https://127.0.0.1:PORT does not respond to this request; it may respond to others, so finalize does not bypass it
       after that: configmap r45-slow/slow waits for an unknown controller to remove its finalizer example.com/cleanup

@@ -57,7 +57,6 @@ fn r21_an_object_that_owns_itself() {
     --- stderr
     configmap r21/self has been Terminating for TIME: 1 cause holds it
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
-        has to be fixed before 1 other cause
         possible steps:
           narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
@@ -93,7 +92,6 @@ fn r21_an_object_that_owns_itself() {
     assert_steps!(less.expect(4), @"
     configmap r21/self has been Terminating for TIME: 1 cause holds it
     * configmap r21/self owns itself and is deleted in the foreground, so it waits for its own deletion
-        has to be fixed before 1 other cause
         possible steps:
           narrow      set blockOwnerDeletion to false in the ownerReference of configmap r21/self to configmap r21/self, so that the garbage collector can continue
       after that: configmap r21/self is deleted in the foreground and waits for configmap r21/self
@@ -233,7 +231,6 @@ fn r21_a_circle_without_a_garbage_collector() {
     * 40 objects own each other in a circle, and each waits for the next to be deleted: configmap r21/m07 -> configmap r21/m08 -> configmap r21/m09 -> configmap r21/m10 -> configmap r21/m11 -> 35 more -> configmap r21/m07
         garbage collector in kube-controller-manager: dead (Lease kube-system/kube-controller-manager was last renewed TIME ago)
         blocks the deletion of configmap r21/m01, configmap r21/m02, configmap r21/m03, configmap r21/m04, configmap r21/m05 and 34 more
-        has to be fixed before 40 other causes
         possible steps:
           by hand     start kube-controller-manager, whose garbage collector has to delete the objects
           strip       [can leave objects behind] remove finalizer foregroundDeletion of configmap r21/m07; its dependents can stay Terminating, if their controller needs the owner (--force-up-to=strip)

@@ -49,7 +49,6 @@ fn r20_a_policy_that_keeps_a_finalizer() {
         ValidatingAdmissionPolicy r20-policy-hold (binding r20-policy-hold): alive (it responds: the denial is intentional)
         its message: User "anybody" cannot end a legal hold
         blocks the deletion of ingress.networking.k8s.io r20-policy/web
-        has to be fixed before 1 other cause
         possible steps:
           by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: ingress.networking.k8s.io r20-policy/web waits for an unknown controller to remove its finalizer example.com/legal-hold
@@ -146,7 +145,6 @@ fn r20_a_policy_whose_parameter_went_with_the_namespace() {
         ValidatingAdmissionPolicy r20-param-hold (binding r20-param-hold): alive (it responds: the denial is intentional)
         its message: failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction
         blocks the deletion of service r20-param/kept
-        has to be fixed before 1 other cause
         possible steps:
           by hand     parameter settings in namespace r20-param does not exist, so the binding denies every request: ask its owner to re-create the parameter, to set spec.paramRef.parameterNotFoundAction to Allow, or to exclude namespace r20-param in spec.matchResources (kubectl edit validatingadmissionpolicybinding/r20-param-hold)
       after that: service r20-param/kept waits for an unknown controller to remove its finalizer example.com/hold
@@ -203,7 +201,6 @@ fn r20_a_policy_behind_a_dead_webhook() {
         ValidatingAdmissionPolicy r20-behind-hold (binding r20-behind-hold): alive (it responds: the denial is intentional)
         its message: User "anybody" cannot end a legal hold
         blocks the deletion of ingress.networking.k8s.io r20-behind/web
-        has to be fixed before 1 other cause
         possible steps:
           by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: ingress.networking.k8s.io r20-behind/web waits for an unknown controller to remove its finalizer example.com/legal-hold
@@ -250,7 +247,6 @@ fn r20_a_policy_that_keeps_the_finalizer_of_a_namespace() {
         ValidatingAdmissionPolicy r20-spec-hold (binding r20-spec-hold): alive (it responds: the denial is intentional)
         its message: expression 'request.userInfo.username != 'admin' || object.spec.finalizers.exists(f, f == 'example.com/hold')' resulted in error: no such key: finalizers
         blocks the deletion of namespace/r20-spec
-        has to be fixed before 1 other cause
         possible steps:
           by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: spec.finalizers of the namespace contains example.com/hold, which the namespace controller does not remove

@@ -57,7 +57,6 @@ fn r25_past_its_grace_on_a_node_that_has_stopped_reporting() {
     * the kubelet of node/r25-off-node has not confirmed that its pods have stopped
         the kubelet of node/r25-off-node: dead (Ready is Unknown for TIME, its Lease was last renewed TIME ago)
         blocks the deletion of pod r25-off/user
-        has to be fixed before 1 other cause
         possible steps:
           by hand     repair node/r25-off-node, so that its kubelet reports again
           repair      [loses data] taint node/r25-off-node as out of service until the run ends, which force-deletes its 1 pod in 1 namespace (r25-off) and detaches its volumes; finalize first saves 1 pod that no controller re-creates (r25-off/user); only if its machine is confirmed to be powered off (--powered-off=r25-off-node)

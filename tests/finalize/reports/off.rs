@@ -209,8 +209,9 @@ fn r22_more_than_a_third_of_the_nodes() {
     let mark = cluster.audit().mark();
     assert_steps!(finalize(&cluster, &args).expect(3), @"
     --- stderr
-    error: cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes; if you have checked that off-a, off-b are powered off, and not only unreachable, run 'kubectl finalize ns many --force-up-to=finalize --timeout=TIME --powered-off=off-a,off-b --confirm-off=off-a,off-b'; nothing was changed
-      hint: check the control plane and its network first, or re-run without --powered-off
+    error: cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes; nothing was changed
+      hint: check the control plane and its network first, or re-run without --powered-off; if you have checked that off-a, off-b are powered off, and not only unreachable:
+          kubectl finalize ns many --force-up-to=finalize --timeout=TIME --powered-off=off-a,off-b --confirm-off=off-a,off-b
     --- exit Some(3)
     ");
     assert!(!written(&cluster, mark, "off-a"));
@@ -222,7 +223,8 @@ fn r22_more_than_a_third_of_the_nodes() {
         blocks the deletion of pod many/stranded
         possible steps:
           by hand     repair node/off-a, so that its kubelet reports again
-          by hand     cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes; if you have checked that off-a, off-b are powered off, and not only unreachable, run 'kubectl finalize ns many --dry-run=client --timeout=TIME --powered-off=off-a,off-b --confirm-off=off-a,off-b'
+          by hand     cannot taint node/off-a as out of service: 2 of 3 nodes have stopped reporting: the control plane may be cut off, and not the nodes; if you have checked that off-a, off-b are powered off, and not only unreachable:
+              kubectl finalize ns many --dry-run=client --timeout=TIME --powered-off=off-a,off-b --confirm-off=off-a,off-b
     still to be deleted by the namespace controller: SOME objects
       hint: only the steps marked 'by hand' above help
     --- exit Some(0)

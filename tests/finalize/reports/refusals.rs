@@ -48,7 +48,6 @@ fn r29_a_mutating_webhook_that_makes_every_change_invalid() {
     * cannot change boxe.r29-change.example.com r29-change/b: the result would be invalid
         Kindboxes.r29-change.example.com "b" is invalid: spec.size: Invalid value: 4: spec.size in body should be less than or equal to 3
         webhook r29-change.example.com of mutatingwebhookconfiguration/r29-change-webhook can change the object before its validation
-        has to be fixed before 1 other cause
         possible steps:
           by hand     ask the owner of mutatingwebhookconfiguration/r29-change-webhook to correct webhook r29-change.example.com, or to exclude namespace r29-change from it
       after that: boxe.r29-change.example.com r29-change/b waits for an unknown controller to remove its finalizer example.com/cleanup
@@ -89,7 +88,6 @@ fn r29_a_mutating_webhook_that_writes_the_finalizer_back() {
     configmap r29-back/a has been Terminating for TIME: 1 cause holds it
     * a webhook or policy restores finalizer example.com/cleanup of configmap r29-back/a when it is removed
         possible source: webhook r29-back.example.com of mutatingwebhookconfiguration/r29-back-webhook
-        has to be fixed before 1 other cause
         possible steps:
           by hand     ask the owner of the webhook or policy to change it; finalize never bypasses it
       after that: configmap r29-back/a waits for an unknown controller to remove its finalizer example.com/cleanup
@@ -122,9 +120,8 @@ fn r29_a_rule_that_refuses_every_change() {
     assert_steps!(scene.finalize(&ALL).expect(4), @r#"
     namespace/r29-rule has been Terminating for TIME: 1 cause holds it
     * cannot change crate.r29-rule.example.com r29-rule/c: the result would be invalid
-        Kindcrates.r29-rule.example.com "c" is invalid: <nil>: Invalid value: "object": crates are frozen
+        Kindcrates.r29-rule.example.com "c" is invalid: <nil>: Invalid value: crates are frozen
         the object violates the rule "!has(self.spec) || self.spec.size > 9" in the schema of customresourcedefinition/crates.r29-rule.example.com
-        has to be fixed before 1 other cause
         possible steps:
           by hand     ask the owner of customresourcedefinition/crates.r29-rule.example.com to correct or remove this rule (x-kubernetes-validations)
       after that: crate.r29-rule.example.com r29-rule/c waits for an unknown controller to remove its finalizer example.com/cleanup

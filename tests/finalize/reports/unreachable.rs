@@ -30,7 +30,6 @@ fn r23_a_dead_webhook_that_is_asked_about_updates() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of configmap r23/a, order.r23.example.com r23/o
-        has to be fixed before 2 other causes
         possible steps:
           by hand     restore service default/nope and its pods
           neutralise  bypass webhook r23.example.com in namespace r23 until the run ends, only for you and the controllers that delete objects
@@ -97,7 +96,6 @@ fn r23_a_dead_webhook_before_a_living_controller() {
         service default/nope: dead (it does not exist)
         Post "https://nope.default.svc:443/?timeout=TIME": service "nope" not found
         blocks the deletion of invoice.r23-alive.example.com r23-alive/i
-        has to be fixed before 1 other cause
         possible steps:
           by hand     restore service default/nope and its pods
           neutralise  bypass webhook r23-alive.example.com in namespace r23-alive until the run ends, only for you, system:serviceaccount:r23-ops:keeper and the controllers that delete objects

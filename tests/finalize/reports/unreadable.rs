@@ -31,17 +31,19 @@ fn r27_a_secret_that_is_damaged_in_etcd() {
     --- stderr
     namespace/damaged has been Terminating for TIME: 2 causes hold it
     * the API server cannot read the configmaps of namespace damaged from etcd
-        no kind "ConfigMap" is registered for version "v9" in scheme "pkg/api/legacyscheme/scheme.go:LINE"
+        no kind "ConfigMap" is registered for version "v9" in scheme "pkg/runtime/scheme.go:LINE"
         possible steps:
           by hand     restore only this entry of etcd from a backup: /registry/configmaps/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/configmaps/damaged/NAME'
+          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry:
+              etcdctl del /registry/configmaps/damaged/NAME
           by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
           finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
     * the API server cannot read the secrets of namespace damaged from etcd
         illegal base64 data at input byte 2
         possible steps:
           by hand     restore only this entry of etcd from a backup: /registry/secrets/damaged/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/damaged/NAME'
+          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry:
+              etcdctl del /registry/secrets/damaged/NAME
           by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
           finalize    [can leave objects behind] remove the namespace although its configmaps, secrets cannot be listed; any that exist stay in etcd (--leave-behind=configmaps,secrets)
       hint: try the steps marked 'by hand' above first
@@ -51,7 +53,7 @@ fn r27_a_secret_that_is_damaged_in_etcd() {
     let ran = finalize(&cluster, &["ns", "damaged", "--force-up-to=strip"]).expect(4);
     assert!(ran.took < stretched(AT_ONCE), "{}", ran.text());
     assert_run!(finalize(&cluster, &["scan"]).expect(1), @r#"
-    the API server cannot read configmaps from etcd: no kind "ConfigMap" is registered for version "v9" in scheme "pkg/api/legacyscheme/scheme.go:LINE"
+    the API server cannot read configmaps from etcd: no kind "ConfigMap" is registered for version "v9" in scheme "pkg/runtime/scheme.go:LINE"
       hint: restore only this entry of etcd from a backup: /registry/configmaps/NAMESPACE/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
     the API server cannot read secrets from etcd: illegal base64 data at input byte 2
       hint: restore only this entry of etcd from a backup: /registry/secrets/NAMESPACE/NAME (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
@@ -102,7 +104,8 @@ fn r27_an_encryption_key_that_is_lost() {
         possible steps:
           by hand     add the missing encryption key to the --encryption-provider-config file of every kube-apiserver, after the current one
           by hand     restore only this entry of etcd from a backup: /registry/secrets/keyless/s (/registry is the default of --etcd-prefix); do not restore the whole backup, which resets the cluster
-          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry: 'etcdctl del /registry/secrets/keyless/s'
+          by hand     or, if you do not need the object, save a snapshot of etcd, then delete only this entry:
+              etcdctl del /registry/secrets/keyless/s
           by hand     or delete the object through the API with the option ignoreStoreReadErrorWithClusterBreakingPotential, which skips its finalizers (Kubernetes 1.32 and later, feature gate AllowUnsafeMalformedObjectDeletion, verb unsafe-delete-ignore-read-errors)
           finalize    [can leave objects behind] remove the namespace although its secrets cannot be listed; any that exist stay in etcd (--leave-behind=secrets)
       hint: try the steps marked 'by hand' above first

@@ -47,7 +47,6 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
         https://127.0.0.1:PORT: state unknown (the API server calls it by URL)
         the server could not find the requested resource
         blocks the deletion of configmap r31-up/a
-        has to be fixed before 1 other cause
         possible steps:
           by hand     find out why https://127.0.0.1:PORT returns this response; it is up, so finalize does not bypass it
       after that: configmap r31-up/a waits for an unknown controller to remove its finalizer example.com/cleanup
@@ -69,7 +68,6 @@ fn r31_webhooks_that_are_up_and_do_not_review() {
         https://127.0.0.1:PORT: dead (the API server calls it by URL)
         Post "https://127.0.0.1:PORT/?timeout=TIME": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time DATE is after DATE
         blocks the deletion of configmap r31-up/a
-        has to be fixed before 1 other cause
         possible steps:
           by hand     renew the certificate of https://127.0.0.1:PORT, or correct the caBundle of the webhook
           neutralise  bypass webhook r31-up.example.com in namespace r31-up until the run ends, only for you and the controllers that delete objects
@@ -122,7 +120,6 @@ fn r31_no_warning_of_a_version_that_is_not_needed() {
         finalizer owner unknown
         hint: according to managedFields, testbed added the finalizer TIME ago
         hint: no workload or Lease is named testbed
-        has to be fixed before 1 other cause
         possible steps:
           strip       [can leave objects behind] remove this finalizer; its purpose is unknown (--force-up-to=strip)
       after that: configmap r31-kinds/owner is deleted in the foreground and waits for configmap r31-kinds/owned

@@ -35,7 +35,10 @@ fn read(screen: &str) -> (String, Vec<String>) {
             }
             (Some(last), Some(2)) if was_command => *last += &format!("; {text}"),
             _ => {
-                hint = (text.starts_with("hint: ") || text.starts_with("by hand ")).then_some(indent);
+                hint = ["hint: ", "by hand ", "evict-user "]
+                    .iter()
+                    .any(|label| text.starts_with(label))
+                    .then_some(indent);
                 lines.push(line);
             }
         }

@@ -2,7 +2,7 @@
 //! so that all the rest is compared there too.
 
 /// Before this minor release, this pattern stands for this text.
-const SENTENCES: [(u32, &str, &str); 8] = [
+const SENTENCES: [(u32, &str, &str); 10] = [
     (
         21,
         r"(?s)(namespace/(\S+) (?:has been|is not).*?)set failurePolicy of webhook (\S+) to Ignore([^\n]*) and the whole cluster",
@@ -33,6 +33,8 @@ const SENTENCES: [(u32, &str, &str); 8] = [
         "$1 uses the taint node.kubernetes.io/out-of-service to remove $2, and then removes the taint",
     ),
     (28, r"(detaches its volumes) after six minutes", "$1"),
+    (36, r"pkg/api/legacyscheme/scheme\.go", "pkg/runtime/scheme.go"),
+    (36, r#"(<nil>: Invalid value:) "object":"#, "$1"),
 ];
 
 /// These filters, and those for the release of the servers.

@@ -43,7 +43,11 @@ impl Step {
         Some(Self {
             cause: cause.summary.clone(),
             force: remedy.force,
-            text: remedy.text.clone(),
+            // The diagnosis has shown its commands.
+            text: match remedy.steps.has_command() {
+                true => remedy.steps.without_commands().to_string(),
+                false => remedy.text.clone(),
+            },
             risk: remedy.risk,
             consent: remedy.consent.clone(),
             leaves: remedy.leaves.clone(),

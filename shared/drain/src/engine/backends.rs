@@ -2,6 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use upkeep::{
+    hint::{remark, run},
+    ui::command,
+};
+
 use super::{
     State,
     event::{Millis, Note},
@@ -162,12 +167,10 @@ impl State {
         if self.now < until {
             return self.wake_at(until);
         }
-        let why = format!(
-            "{} is not Ready on another node after {}, so the other pods stay; check its pods in namespace {}",
-            first.title,
-            human(patience),
-            first.namespace()
-        );
+        let text: String = format!("{} is not Ready on another node after {}", first.title, human(patience));
+        let pods: String = command("kubectl get pods", ["-n", first.namespace()]);
+        self.warn(remark(text, run("to see why", pods)));
+        let why: String = format!("its other pods have to wait for {}", first.title);
         for index in 0..self.nodes.len() {
             if !self.nodes[index].empty() {
                 self.end_node(index, why.clone());
