@@ -276,7 +276,7 @@ fn w2_w3_other_control_planes() {
         .expect(1)
         .says("UNKNOWN: cannot query any member")
         .says("WARN W1  cannot list the etcd pods: ")
-        .says("re-run with --sudo --ssh-host=NODE=ADDRESS for each control plane node")
+        .says("add --ssh-host=NODE=ADDRESS for each control plane node")
         .says_nothing_of("LOST");
     let seen = look(&["-o", "json"]).expect(1).json();
     assert_eq!(seen["verdict"], "UNKNOWN");

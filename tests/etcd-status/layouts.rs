@@ -137,8 +137,8 @@ fn the_printed_restore_of_a_systemd_unit_works() {
     // These hosts have no systemd.
     let steps = format!(
         "systemctl() {{ :; }}; cd /root; {} && {}",
-        hinted(&refused, "1. on all"),
-        hinted(&refused, "2. on the node")
+        hinted(&refused, "in step 1, on all"),
+        hinted(&refused, "in step 2, on the node")
     );
     host.exec(&["sh", "-c", &steps]).expect(0);
     let _member = start(host, &unit);
