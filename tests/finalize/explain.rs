@@ -182,6 +182,10 @@ fn explain_to_a_program() {
     --- stderr
     --- exit Some(0)
     "#);
+    std::fs::write(&file, yaml.stdout.replace("risk: data", "risk: date")).unwrap();
+    offline(&[&args[..2], &[&own]].concat())
+        .expect(2)
+        .says("unknown value `date`");
     for text in [document["entries"].to_string(), yaml.stdout] {
         std::fs::write(&file, text).unwrap();
         offline(&[&args[..2], &[&own]].concat()).expect(0);

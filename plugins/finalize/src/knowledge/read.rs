@@ -73,9 +73,13 @@ fn list(name: &str, text: &str) -> Result<Vec<Entry>> {
     struct Explanation {
         entries: Vec<Entry>,
     }
+    let mut keys = text.lines().map(|line| line.trim_start_matches([' ', '"']));
+    let has_entries: bool = keys.any(|key| key.starts_with("entries"));
     let read = input::documents::<Vec<Entry>>(text).map(|lists| lists.concat());
     read.or_else(|error| match input::documents::<Explanation>(text) {
         Ok(all) => Ok(all.into_iter().flat_map(|explanation| explanation.entries).collect()),
+        // The error of the other form would point to the first line, and not to the wrong one.
+        Err(error) if has_entries => Err(error),
         Err(_) => Err(error),
     })
     .map_err(|why| {
