@@ -108,6 +108,7 @@ mod tests {
     fn released_reboots_open_whole_for_a_day() {
         assert_opens("format-3");
         assert_opens("format-4");
+        assert_opens("format-6");
         let open: Reboot = assert_opens("format-5");
         assert!(open.dormant.contains("backup.service"), "v3.dormant");
         assert!(!open.proofs.is_empty(), "v3.proofs");

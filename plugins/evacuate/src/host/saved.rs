@@ -169,6 +169,7 @@ mod tests {
         assert_opens("format-3", 1);
         assert_opens("format-4", 2);
         assert_opens("format-5", 2);
+        assert_opens("format-6", 2);
     }
 
     #[test]

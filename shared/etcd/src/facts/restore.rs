@@ -41,7 +41,7 @@ mod tests {
 
     #[test]
     fn released_restores_open_whole() {
-        for format in ["format-3", "format-4", "format-5"] {
+        for format in ["format-3", "format-4", "format-5", "format-6"] {
             let stored: String = std::fs::read_to_string(format!("../../tests/stored/{format}/restore.json")).unwrap();
             let restore: Restore = serde_json::from_str(&stored).unwrap();
             assert_eq!(restore.version, Restore::VERSION);
