@@ -63,6 +63,24 @@ fn a_cordoned_or_a_tainted_second_node_is_one_cause() {
     say_it_once(&ns, &node, &Shape::new(), "no other node");
 }
 
+#[test]
+fn each_workload_of_a_large_outage_is_named() {
+    let cluster = Cluster::start(Options::default());
+    let ns: Ns<'_> = cluster.namespace("large");
+    let [node, other] = ns.nodes(["a", "b"]);
+    scene::cordon(&cluster, &other, true);
+    let names: Vec<&str> = [&WORKLOADS[..], &["queue", "zones"]].concat();
+    for name in &names {
+        ns.deployment(name, 1, &Shape::new());
+    }
+    ns.wait_pods_ready(names.len());
+    let refused: Ran = kit::evacuate(&cluster, &[&node]).expect(3);
+    let screen: String = assert_one_screen(&refused.stderr);
+    for name in names {
+        assert!(screen.contains(&format!("/{name}")), "{name} is missing in {screen}");
+    }
+}
+
 /// Starts a run that the budget of an operator blocks, and pastes the command of its hint. Then the operator opens the budget.
 #[track_caller]
 fn follow_operator(place: &Place, labels: &[(&str, &str)], objects: &[Value], cause: &str) {

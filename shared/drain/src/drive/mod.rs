@@ -32,7 +32,7 @@ use tokio::{
     sync::{Semaphore, mpsc},
     task::JoinSet,
 };
-use upkeep::{Exit, client::Connection, lock::HEARTBEAT, report::ObjRef, signals::Signals};
+use upkeep::{Exit, client::Connection, hint::remark, lock::HEARTBEAT, report::ObjRef, signals::Signals};
 
 use self::{claim::Held, lock::Unrenewed, moves::Moves, saving::RunBackup, watch::Sender};
 use crate::{
@@ -201,8 +201,7 @@ impl Tasks {
         self.requests.spawn_local(async move {
             for (node, finding) in sandboxes::failing(&run.lists(), pods).await {
                 if run.explained.borrow_mut().insert(node) {
-                    let hint = finding.hints.to_string();
-                    run.tell(EventKind::Warning(format!("{}; {hint}", finding.evidence).into()));
+                    run.tell(EventKind::Warning(remark(finding.evidence, finding.hints)));
                 }
             }
         });

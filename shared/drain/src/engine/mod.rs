@@ -58,6 +58,7 @@ use self::{
     ending::Ending,
     event::{Change, Command, Event, EventKind, Millis, Note, Outcome, Reply, RequestId},
     nodes::Node,
+    note::Told,
     pods::{Key, Pods},
     surge::Surge,
 };
@@ -140,8 +141,7 @@ pub struct State {
     shut: BTreeMap<Uid, String>,
     /// See [`Plan::without_room`].
     without_room: BTreeSet<Uid>,
-    /// The causes that the user was told about: see [`Note::cause`].
-    told: BTreeSet<String>,
+    told: Told,
     /// Set once the run ends: it then sends no new requests but those that undo its cordons.
     ending: Option<Ending>,
     finished: Option<Outcome>,
@@ -299,7 +299,7 @@ impl State {
             note,
             Note::StepFailed { .. } | Note::NotDrained { .. } | Note::ReplacementsNotReady { .. }
         );
-        let is_repeated: bool = note.cause().is_some_and(|cause| !self.told.insert(cause.to_owned()));
+        let is_repeated: bool = !self.told.is_news(&note);
         if !(is_repeated || ends_node && self.settings.is_part) {
             self.out.push(Command::Tell(note));
         }

@@ -1,5 +1,7 @@
 //! The progress that the engine reports.
 
+use std::collections::BTreeMap;
+
 use upkeep::report::ObjRef;
 
 use super::{Step, event::Millis};
@@ -99,17 +101,26 @@ pub enum Note {
     NotDrained { node: String, text: String },
 }
 
-impl Note {
-    /// What many pods and many retries can have in common. A run reports it once, and its final table has each remaining pod.
-    /// `None`: the note is always reported.
-    pub fn cause(&self) -> Option<&str> {
-        match self {
-            Self::Warning(remark) => Some(&remark.text),
-            Self::Trouble { text, .. } | Self::Failed { text, .. } | Self::Blocked { budget: None, text, .. } => {
-                Some(text)
-            }
-            _ => None,
+/// The causes that the user was told about, each with whether it was an error.
+///
+/// Many pods and many retries can have a cause in common. A run reports it once, and its final table has each remaining pod.
+#[derive(Debug, Default)]
+pub struct Told(BTreeMap<String, bool>);
+
+impl Told {
+    /// Whether the user has yet to see `note`, which then counts as seen. An error is news after a warning.
+    pub fn is_news(&mut self, note: &Note) -> bool {
+        let (cause, is_error): (&String, bool) = match note {
+            Note::Failed { text, .. } => (text, true),
+            Note::Warning(remark) => (&remark.text, false),
+            Note::Trouble { text, .. } | Note::Blocked { budget: None, text, .. } => (text, false),
+            _ => return true,
+        };
+        let is_news: bool = self.0.get(cause).is_none_or(|was_error| is_error && !was_error);
+        if is_news {
+            self.0.insert(cause.clone(), is_error);
         }
+        is_news
     }
 }
 
@@ -155,4 +166,22 @@ pub struct Departed {
     /// How it was evicted; `None` if it left by itself.
     pub verb: Option<Verb>,
     pub at: Millis,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_warning_does_not_silence_the_error_that_follows() {
+        let (pod, text) = (ObjRef::namespaced("pod", "ns", "web", ""), String::from("denied"));
+        let trouble = Note::Trouble {
+            pod: pod.clone(),
+            text: text.clone(),
+        };
+        let failed = Note::Failed { pod, text };
+        let mut told = Told::default();
+        let news: [bool; 5] = [&trouble, &trouble, &failed, &trouble, &failed].map(|note| told.is_news(note));
+        assert_eq!(news, [true, false, true, false, false]);
+    }
 }

@@ -24,8 +24,10 @@ use crate::{
     rules::options::{OnBlocked, OnOutage, Options, Settings, SurgeMode, Verb},
 };
 
-/// So many workloads are named in a finding. Of more, it gives the number, because their pods follow.
-const SHOWN: usize = 4;
+/// The beginning of a finding that lists the workloads of its pods.
+pub const LAST_REPLICAS: &str = "the last Ready replicas of";
+/// So many workloads are named in a finding. The user has to accept their outage, so this is more than of other objects.
+const SHOWN: usize = 20;
 
 /// A workload that will have no Ready pod for longer than a new pod needs to start.
 #[derive(Debug, Clone)]
@@ -175,10 +177,7 @@ impl Outages {
         }
         let findings = groups.into_iter().map(|(cause, group)| {
             let pods: Vec<ObjRef> = group.iter().flat_map(|(_, outage)| outage.pods.clone()).collect();
-            let names: String = match group.len() {
-                ..=SHOWN => list(group.iter().map(|(name, _)| name.to_string()), SHOWN),
-                count => plural(count, "workload"),
-            };
+            let names: String = list(group.iter().map(|(name, _)| name.to_string()), SHOWN);
             let (id, evidence, mut hint) = describe(cause, &names, group.len(), pods.len());
             if matches!(cause, Cause::NoRoom(_) | Cause::TightRoom(_)) && group.iter().any(|(_, one)| one.may_surge) {
                 hint = hint.and("if an autoscaler can add a node, re-run with --surge");
@@ -200,7 +199,7 @@ impl Outages {
 fn describe(cause: &Cause, names: &str, workloads: usize, pods: usize) -> (&'static str, String, Hints) {
     let (last, fit) = match pods {
         1 => (format!("the last Ready replica of {names}"), "fits"),
-        _ => (format!("the last Ready replicas of {names}"), "fit"),
+        _ => (format!("{LAST_REPLICAS} {names}"), "fit"),
     };
     match cause {
         Cause::NoRoom(Obstacle {

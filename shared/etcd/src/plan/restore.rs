@@ -44,7 +44,7 @@ impl Planner<'_> {
         }
         let rejoin = |name: &String| {
             remark(
-                format!("{name} is no longer a member"),
+                format!("the restored cluster does not have {name} as a member"),
                 run("when its machine is back", rejoin_command(name)),
             )
         };
