@@ -147,14 +147,26 @@ ask_flags() { # the program and its flags
 	within 3 "${1%% *}" --version ${1#* } 2>&1 | head -n 20 | hide
 }
 
-ask_docker() { with_code within 4 docker info --format '{{.CgroupDriver}}'; }
+# Its cgroup driver. On a busy node, docker and crictl need seconds for their start, which says nothing about the runtime.
+ask_docker() {
+	if command -v curl >/dev/null; then
+		with_code docker_by_curl
+	else
+		with_code within 12 docker info --format '{{.CgroupDriver}}'
+	fi
+}
+
+docker_by_curl() {
+	text=$(curl -qsSf --noproxy '*' --max-time $((4 * pace)) --unix-socket /var/run/docker.sock http://localhost/info) &&
+		printf '%s\n' "$text" | sed -n 's/.*"CgroupDriver":"\([a-z]*\)".*/\1/p'
+}
 
 ask_runtime() { # socket
 	socket=$1 cri_seconds=$((4 * pace))
 	if curl -V | grep -q HTTP2; then
 		with_code eval 'cri Version >/dev/null'
 	else
-		with_code within 4 crictl --timeout="${cri_seconds}s" --runtime-endpoint="unix://$socket" version
+		with_code within 12 crictl --timeout="${cri_seconds}s" --runtime-endpoint="unix://$socket" version
 	fi
 }
 
