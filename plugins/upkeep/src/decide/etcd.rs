@@ -39,6 +39,8 @@ pub fn check(draft: &mut Draft<'_>) {
             Bearing::Node => {}
             // Without SSH, etcd is often hidden, and the API server answers for it.
             Bearing::Access if facts.machines.is_none() || finding.id == "W2" || facts.api_server.is_down() => {}
+            // The time limit is the gap, and these hints would ask for SSH again.
+            Bearing::Access if by_ssh.is_err() => {}
             Bearing::Access => draft.miss(Area::Etcd, finding.evidence, finding.hints),
             Bearing::Expiry => drop(draft.add(Area::Machines, finding, more.clone())),
             Bearing::Independent => drop(draft.add(Area::Etcd, finding, or(&repair, &more))),
