@@ -16,7 +16,7 @@ pub fn different_sizes(site: &Site) {
     site.incident("etcd-status --sudo", "")
         .says("OK 3/3")
         .says("The hashes agree: 3 of 3");
-    site.incident("etcd-status defrag", "--yes")
+    site.incident("etcd-status defrag --sudo", "--yes")
         .expect(0)
         .says("member/cp1 defragmented")
         .says("member/cp2 defragmented");
