@@ -10,7 +10,9 @@ use crate::{
 /// Starts a reboot, which waits in its `--before-reboot` until `/run/paused` is deleted.
 fn paused_reboot(site: &Site, node: &str) -> Live {
     let pause: &str = "--before-reboot='touch /run/paused; while [ -e /run/paused ]; do sleep 0.2; done'";
-    let mut live = Live::start(site.command(&evacuate(&format!("{node} --reboot --yes {pause}"))));
+    // Not even this flag covers a risk that the preview has not shown.
+    let line: String = format!("{node} --reboot --yes --ignore-preflight-errors=Quorum {pause}");
+    let mut live = Live::start(site.command(&evacuate(&line)));
     until("the command", || {
         assert!(live.is_running(), "{}", live.said());
         site.try_sh(node, "test -e /run/paused").code == Some(0)
