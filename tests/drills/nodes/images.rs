@@ -115,8 +115,9 @@ const SMALL_DISK: &str = "systemctl stop $unit; layers=io.containerd.snapshotter
 mkdir -p /srv/disk; mount --bind $data /srv/disk; mount --make-private /srv/disk
 mount -t tmpfs -o size=1g none $data; cd $data
 tar -cC /srv/disk --exclude=$layers --exclude='damaged.*' . | tar -x; mkdir $layers; mount --bind /srv/disk/$layers $layers; systemctl start $unit";
+/// Without its folder of the CRI, a container that has started meanwhile would stay in the database for ever.
 const LARGE_DISK: &str =
-    "systemctl stop $unit; cp -a $data/*.bolt /srv/disk; umount -l $data /srv/disk; systemctl start $unit";
+    "systemctl stop $unit; cp -a $data/*.bolt $data/*.cri /srv/disk; umount -l $data /srv/disk; systemctl start $unit";
 
 pub fn full_disk(site: &Site) {
     for (node, line) in [
