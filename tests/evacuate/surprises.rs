@@ -123,7 +123,7 @@ fn a_failing_cni_plugin_is_shown() {
         "message": "KillPodSandboxError: failed to destroy network for sandbox: plugin type=\"calico\" failed",
         "involvedObject": {"kind": "Pod", "name": "p", "namespace": ns.name(), "uid": pod["metadata"]["uid"]}}),
     );
-    let doctor = format!("'kubectl cni-purge doctor --node={} --sudo'", place.node);
+    let doctor = format!("    kubectl cni-purge doctor --node={} --sudo", place.node);
     let mut live = place.start(&["--force"]);
     live.wait_for(&doctor);
     assert!(live.said().contains("Event FailedKillPod: KillPodSandboxError"));
