@@ -14,8 +14,8 @@ use crate::{
     site::{Site, until},
 };
 
-/// A user asks again while the screen says that something is starting.
-const STARTING: Duration = Duration::from_secs(60);
+/// A user asks again while the screen has no problem, and says that something is starting. A node may start for two minutes.
+const STARTING: Duration = Duration::from_secs(150);
 
 /// A place is a node, `all` for each node, or `admin` for the machine of the user.
 type Steps = &'static [(&'static str, &'static str)];
@@ -216,7 +216,7 @@ fn follow_upkeep(site: &Site) -> bool {
     let began = Instant::now();
     let screen: Ran = loop {
         let ran: Ran = site.upkeep("upkeep --sudo");
-        if !ran.stdout.contains("\nstarting ") || began.elapsed() > STARTING {
+        if ran.code == Some(1) || !ran.stdout.contains("\nstarting ") || began.elapsed() > STARTING {
             break ran;
         }
     };

@@ -51,7 +51,11 @@ pub fn check(draft: &mut Draft<'_>) {
         (_, 0 | 1) => "the API server answers".to_owned(),
         (_, all) => format!("{ready} of {all} API servers are ready"),
     };
-    draft.summarize(Area::ControlPlane, summary);
+    let is_reassuring: bool = matches!(facts.api_server, ApiServer::Ready) && ready == servers.len();
+    match is_reassuring && draft.has_problem_in(Area::ControlPlane) {
+        true => draft.summarize(Area::ControlPlane, format!("{summary}, but not all components work")),
+        false => draft.summarize(Area::ControlPlane, summary),
+    }
 }
 
 fn api_server(draft: &mut Draft<'_>, on_machines: &Hints) {

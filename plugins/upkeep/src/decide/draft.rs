@@ -76,6 +76,10 @@ impl<'a> Draft<'a> {
         self.problems.iter().any(|problem| problem.finding.id == id)
     }
 
+    pub fn has_problem_in(&self, area: Area) -> bool {
+        self.problems.iter().any(|problem| problem.area == area)
+    }
+
     pub fn summarize(&mut self, area: Area, summary: impl Into<String>) {
         self.summaries.insert(area, summary.into());
     }

@@ -145,23 +145,35 @@ pub fn vitals(draft: &mut Draft<'_>) {
             "",
         );
     }
-    serving_certificates(draft);
-    let said: Vec<String> = [certificates(draft), disks(draft)].into_iter().flatten().collect();
+    let said: [Option<String>; 3] = [serving_certificates(draft), certificates(draft), disks(draft)];
+    let said: Vec<String> = said.into_iter().flatten().collect();
     match said.is_empty() {
         true => draft.skip(Area::Machines, "no machine was read"),
         false => draft.summarize(Area::Machines, said.join("; ")),
     }
 }
 
-/// A controller that approves such requests needs a moment after the start of a node.
-fn serving_certificates(draft: &mut Draft<'_>) {
+/// Returns the sentence for the row. `None`: no kubelet waits for the approval of its certificate.
+fn serving_certificates(draft: &mut Draft<'_>) -> Option<String> {
     let waiting = draft.facts.diagnoses().filter(|(_, one)| one.vitals.awaits_approval);
-    let nodes = waiting.map(|(machine, _)| machine.node.as_str());
-    let nodes: Vec<&str> = nodes.filter(|node| !draft.starting.contains_key(*node)).collect();
-    let Some(node) = nodes.first() else { return };
+    let mut nodes: Vec<&str> = waiting.map(|(machine, _)| machine.node.as_str()).collect();
+    let sentence: Option<String> =
+        (!nodes.is_empty()).then(|| format!("kubectl logs and exec do not work yet on {}", list(&nodes, NAMED)));
+    // A controller that approves such requests needs a moment after the start of a node.
+    if nodes.extract_if(.., |node| draft.starting.contains_key(*node)).count() > 0 {
+        draft.is_starting(Area::Machines);
+    }
+    if let Some(first) = nodes.first() {
+        draft.add(Area::Machines, unapproved(first, &nodes), Hints::default());
+    }
+    sentence
+}
+
+/// Its step is for `node`, because the user has to trust each one.
+fn unapproved(node: &str, nodes: &[&str]) -> Finding {
     let evidence: String = format!(
         "kubectl logs and exec fail on {}, because the serving certificate of the kubelet is not approved",
-        list(&nodes, NAMED)
+        list(nodes, NAMED)
     );
     // The API server sets the user of a request, so nobody can forge it.
     let own: String = format!(r#"-o=jsonpath={{.items[?(@.spec.username=="system:node:{node}")].metadata.name}}"#);
@@ -173,8 +185,9 @@ fn serving_certificates(draft: &mut Draft<'_>) {
         format!("if you trust node {node}, to approve its requests"),
         format!("{requests} | xargs {}", command("kubectl certificate approve", [])),
     );
-    let finding = Finding::warning("serving-certificate", evidence).about_nodes(&nodes);
-    draft.add(Area::Machines, finding.hint(approve), Hints::default());
+    Finding::warning("serving-certificate", evidence)
+        .about_nodes(nodes)
+        .hint(approve)
 }
 
 /// Returns the sentence for the row. `None`: no certificate was read.
