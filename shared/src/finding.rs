@@ -40,6 +40,9 @@ pub struct Finding {
     pub severity: Severity,
     /// All objects that have the problem. Empty if it concerns the whole cluster.
     pub subjects: Vec<ObjRef>,
+    /// The evidence names what its subjects belong to, so a screen needs no long list of them.
+    #[serde(skip)]
+    pub names_owners: bool,
     /// What is wrong, as a sentence without a final period.
     pub evidence: String,
     /// Settings, lines of logs, and guesses. A screen gives each a line.
@@ -59,6 +62,7 @@ impl Finding {
             id,
             severity,
             subjects: Vec::new(),
+            names_owners: false,
             evidence: evidence.into(),
             details: Vec::new(),
             cause: None,

@@ -24,8 +24,6 @@ use crate::{
     rules::options::{OnBlocked, OnOutage, Options, Settings, SurgeMode, Verb},
 };
 
-/// The beginning of a finding that lists the workloads of its pods.
-pub const LAST_REPLICAS: &str = "the last Ready replicas of";
 /// So many workloads are named in a finding. The user has to accept their outage, so this is more than of other objects.
 const SHOWN: usize = 20;
 
@@ -189,7 +187,10 @@ impl Outages {
             } else {
                 Severity::Warning
             };
-            Finding::new(id, severity, evidence).about(pods).hint(hint)
+            Finding {
+                names_owners: !cause.is_last_node(),
+                ..Finding::new(id, severity, evidence).about(pods).hint(hint)
+            }
         });
         findings.collect()
     }
@@ -199,7 +200,7 @@ impl Outages {
 fn describe(cause: &Cause, names: &str, workloads: usize, pods: usize) -> (&'static str, String, Hints) {
     let (last, fit) = match pods {
         1 => (format!("the last Ready replica of {names}"), "fits"),
-        _ => (format!("{LAST_REPLICAS} {names}"), "fit"),
+        _ => (format!("the last Ready replicas of {names}"), "fit"),
     };
     match cause {
         Cause::NoRoom(Obstacle {

@@ -6,7 +6,6 @@ use upkeep::{
 };
 
 use super::short;
-use crate::preflight::outages::LAST_REPLICAS;
 
 /// So many objects are listed for a finding.
 const SHOWN: usize = 5;
@@ -58,8 +57,7 @@ pub fn sentence(finding: &Finding) -> String {
     let is_named: bool = match finding.subjects.as_slice() {
         [] => true,
         [one] => finding.evidence.contains(&one.to_string()),
-        // A long list of pods would repeat the list of their workloads.
-        many => many.len() >= SHOWN && finding.evidence.starts_with(LAST_REPLICAS),
+        many => finding.names_owners && many.len() >= SHOWN,
     };
     if is_named {
         return finding.evidence.clone();
