@@ -139,7 +139,7 @@ fn the_wait_for_a_new_member_outlasts_a_lost_quorum() {
     let mut live: Live = Live::start(command(&etcd, &["add", "cp4", &url, "--yes"]));
     live.wait_for("waiting until cp4 has started");
     (2..=3).for_each(|member| etcd.member(member).server.stop());
-    live.wait_for("waiting for etcd");
+    live.wait_for("waiting to try etcd again");
     (2..=3).for_each(|member| etcd.member(member).server.cont());
     etcd.wait_leader();
     start_as_printed(&mut etcd, "etcd", &added);

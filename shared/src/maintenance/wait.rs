@@ -53,7 +53,8 @@ impl Wait<'_> {
             .first()
             .map(|cause| format!(": {cause}"))
             .unwrap_or_default();
-        self.line.say(&format!("for {subject}"), &format!("{error}{cause}"));
+        self.line
+            .say(&format!("to try {subject} again"), &format!("{error}{cause}"));
         sleep(POLL).await;
         Ok(())
     }
