@@ -12,6 +12,12 @@ const FLAGS: &str = "/var/lib/kubelet/kubeadm-flags.env";
 const CERTIFICATE: &str = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 const REMOVED_FLAG: &str = r#"sed -i 's/"$/ --allow-privileged=true"/' /var/lib/kubelet/kubeadm-flags.env"#;
 
+/// Without its drop-in, a kubelet has the default thresholds. If the disk of this machine is nearly full, it would delete
+/// images, and none can be pulled again.
+const KEEP_IMAGES: &str = "unit=$(systemctl show -P FragmentPath kubelet); cp -p $unit /run/unit
+    sed -i '/^ExecStart=/s/$/ --eviction-hard=memory.available<1Mi --image-gc-high-threshold=100/' $unit";
+const RESTORE_UNIT: &str = "cp -p /run/unit $(systemctl show -P FragmentPath kubelet); systemctl daemon-reload";
+
 /// The hosts share the disk of this machine, but each has its own `/run`.
 pub const FILL_DISK: &str = "mount -o remount,size=64m /run; cat /dev/zero >/run/filler || :";
 pub const FREE_DISK: &str = "rm /run/filler; mount -o remount,size=50% /run";
@@ -166,8 +172,10 @@ pub fn by_hand(site: &Site) {
         site.follow_hint("w1", explains(site, cause).says(place));
         site.evacuate("w1 --repair").expect(0);
     }
+    site.sh("w1", KEEP_IMAGES);
     with_restart(site, "rm $(systemctl show -P DropInPaths kubelet)");
     site.admin(&explains(site, "10-kubeadm.conf is missing").printed("ssh "));
+    site.sh("w1", RESTORE_UNIT);
     site.sh("cp1", "iptables -I INPUT -s 10.77.0.21 -p tcp --dport 6443 -j DROP");
     site.follow_hint("cp1", &explains(site, "firewall of node cp1"));
     site.sh("w1", FILL_DISK);
