@@ -1,9 +1,14 @@
 //! Outages, missing permissions, and the variables for SSH.
 
-use std::{fs, time::Duration};
+use std::{
+    fs::{self, Permissions},
+    os::unix::fs::PermissionsExt as _,
+    path::PathBuf,
+    time::Duration,
+};
 
 use serde_json::{Value, json};
-use testsupport::{Cluster, Options, Ran, Rule, stretched, x509};
+use testsupport::{Cluster, ETCD, Etcd, Options, Ran, Rule, Stacked, stretched, x509};
 
 use crate::kit::{command, ids, last_line, run, status, upkeep, wait_finding};
 
@@ -77,6 +82,23 @@ fn a_slow_server_is_not_a_dead_one() {
         (&json!("INCOMPLETE"), "skipped")
     );
     assert!(seen["next"][0]["command"].as_str().unwrap().ends_with("--sudo"));
+}
+
+#[test]
+fn a_run_with_sudo_does_not_ask_for_it_at_its_time_limit() {
+    let stacked = Stacked::over(Etcd::start(&[ETCD]));
+    let no_kubelet: Value = json!({"status": {"daemonEndpoints": {"kubeletEndpoint": {"Port": 1}}}});
+    stacked.cluster.patch_status("v1/Node", "", "cp1", no_kubelet);
+    let folder = tempfile::tempdir().unwrap();
+    let ssh: PathBuf = folder.path().join("ssh");
+    fs::write(&ssh, "#!/bin/sh\n[ \"$3\" = -V ] || exec /bin/sleep 20\n").unwrap();
+    fs::set_permissions(&ssh, Permissions::from_mode(0o755)).unwrap();
+    let mut command = command(&stacked.cluster, "--sudo --timeout=5s");
+    command.env("PATH", folder.path());
+    run(command)
+        .expect(4)
+        .says("--timeout=40s")
+        .says_nothing_of("--ssh --sudo");
 }
 
 #[test]
