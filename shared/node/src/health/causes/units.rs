@@ -81,11 +81,12 @@ pub(crate) fn not_installed(case: &Case<'_>) -> Option<Cause> {
     })
 }
 
-/// Such a kubelet runs alone, without an API server.
+/// Such a kubelet runs alone, without an API server. It can still have the flags of a site.
 pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
     let files: Vec<String> = case.node.start_files(KUBELET);
     files.iter().try_for_each(|file| case.node.file(file).map(drop))?;
-    if case.symptom.link < Link::Kubelet || case.node.settings_in(&files).iter().any(Setting::is_flag) {
+    let is_of_installer = |setting: &Setting| ["--kubeconfig", "--config"].contains(&setting.key.as_str());
+    if case.symptom.link < Link::Kubelet || case.node.settings_in(&files).iter().any(is_of_installer) {
         return None;
     }
     // A script of the site can add the flags.
@@ -108,7 +109,7 @@ pub(crate) fn without_drop_in(case: &Case<'_>) -> Option<Cause> {
     );
     Some(Cause::new(
         "no-drop-in",
-        "the unit of the kubelet has no flags: kubeadm's drop-in 10-kubeadm.conf is missing or empty",
+        "the unit of the kubelet names no kubeconfig: kubeadm's drop-in 10-kubeadm.conf is missing or empty",
         hint,
     ))
 }

@@ -268,3 +268,15 @@ fn a_prune_keeps_the_images_that_the_user_names() {
         );
     }
 }
+
+#[test]
+fn a_flag_of_the_site_does_not_hide_an_empty_drop_in() {
+    let with_flag = || {
+        let unit: &str = "file /lib/systemd/system/kubelet.service";
+        Recorded::open("invalid-setting").replace(unit, "=/usr/bin/kubelet", "=/usr/bin/kubelet --node-ip=10.77.0.21")
+    };
+    let is_named = |node: Recorded| node.fault().summary.contains("10-kubeadm.conf is missing or empty");
+    assert!(is_named(with_flag().set(DROP_IN, "1 0 644 regular empty file\n")));
+    assert!(!is_named(with_flag()));
+    assert!(!is_named(with_flag().replace(DROP_IN, "--kubeconfig=", "--kubeconf=")));
+}
