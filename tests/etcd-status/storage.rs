@@ -161,10 +161,8 @@ fn h1_is_quiet_while_members_compact() {
         }
         let mut compact = etcd.command(&["compact", &revision.to_string()]);
         let compacting = compact.stdout(std::process::Stdio::null()).spawn();
-        assert_eq!(
-            look(&etcd, &["-o", "json"]).expect(0).json()["findings"],
-            serde_json::json!([])
-        );
+        let seen = document(&etcd);
+        assert_eq!(findings(&seen, "H1").len(), 0, "{seen:#}");
         assert!(compacting.unwrap().wait().unwrap().success());
     }
 }

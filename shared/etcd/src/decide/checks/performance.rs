@@ -30,7 +30,7 @@ const ROUND_TRIP: f64 = 0.05;
 /// More pending proposals are reported.
 const PENDING: f64 = 100.0;
 
-/// The 99th percentile, or the median of few observations, because a single slow write does not make a slow disk.
+/// The 99th percentile, or the median of few observations, because one slow moment makes no slow disk or network.
 fn slowness(histogram: &Histogram) -> Option<(Range, &'static str)> {
     match histogram.count() {
         count if count >= FOR_PERCENTILE => Some((histogram.quantile(0.99)?, "99th percentile")),
@@ -152,7 +152,7 @@ pub fn commit(context: &Context<'_>, findings: &mut Vec<Finding>) {
 
 /// P3: long round trips between members that work. The longest one is reported.
 pub fn round_trips(context: &Context<'_>, findings: &mut Vec<Finding>) {
-    let mut long: Vec<(Range, Id, Id)> = Vec::new();
+    let mut long: Vec<(Range, &str, Id, Id)> = Vec::new();
     let works = |id: Id| {
         let mut rows = context.rows.members.iter();
         rows.any(|row| row.member.id == id && row.state.works())
@@ -162,20 +162,18 @@ pub fn round_trips(context: &Context<'_>, findings: &mut Vec<Finding>) {
         let peers = peers.flat_map(|metrics| &metrics.peers).filter(|(id, _)| works(**id));
         for (id, peer) in peers {
             let trips = &peer.round_trip;
-            let range = trips
-                .quantile(0.99)
-                .filter(|range| !trips.is_all_zero() && range.from >= ROUND_TRIP);
-            long.extend(range.map(|range| (range, row.member.id.min(*id), row.member.id.max(*id))));
+            let slow = slowness(trips).filter(|(range, _)| !trips.is_all_zero() && range.from >= ROUND_TRIP);
+            long.extend(slow.map(|(range, measure)| (range, measure, row.member.id.min(*id), row.member.id.max(*id))));
         }
     }
-    let Some((range, one, other)) = long
+    let Some((range, measure, one, other)) = long
         .into_iter()
         .max_by(|one, other| one.0.from.total_cmp(&other.0.from))
     else {
         return;
     };
     let evidence = format!(
-        "the round trip between {} and {} takes {} (99th percentile since the start)",
+        "the round trip between {} and {} takes {} ({measure} since the start)",
         context.title(one),
         context.title(other),
         milliseconds(range)

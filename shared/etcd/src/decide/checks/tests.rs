@@ -332,8 +332,16 @@ fn p3_leaves_out_probes_that_failed() {
     let [one] = &found[..] else { panic!("{found:?}") };
     assert_eq!(
         one.evidence,
-        "the round trip between cp1 and cp2 takes 51-102 ms (99th percentile since the start)"
+        "the round trip between cp1 and cp2 takes 51-102 ms (median since the start)"
     );
+}
+
+#[test]
+fn p3_needs_more_than_a_slow_first_probe() {
+    let name: &str = "etcd_network_peer_round_trip_time_seconds";
+    let mut three = Three::of(NOW);
+    three.metrics(1, &histogram(name, "To=\"2\",", 2.0, 0.0512, 0.1024), None);
+    assert!(three.findings("P3").is_empty());
 }
 
 #[test]
