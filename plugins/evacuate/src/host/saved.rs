@@ -173,11 +173,13 @@ mod tests {
     }
 
     #[test]
-    fn a_member_of_format_5_has_its_folder_and_its_names() {
-        let saved: Saved = opened(&sample("format-5", "member.json"));
-        assert_eq!(saved.etcd_folder.as_deref(), Some("/srv/etcd"), "v3.etcdFolder");
-        let names: String = json!(saved)["v3.certificateNames"].to_string();
-        assert!(names.contains("by-hand.example"), "{names}");
+    fn a_stored_member_has_its_folder_and_its_names() {
+        for format in ["format-5", "format-6"] {
+            let saved: Saved = opened(&sample(format, "member.json"));
+            assert_eq!(saved.etcd_folder.as_deref(), Some("/srv/etcd"), "{format}");
+            let names: String = json!(saved)["v3.certificateNames"].to_string();
+            assert!(names.contains("by-hand.example"), "{format}: {names}");
+        }
     }
 
     #[test]
