@@ -64,9 +64,9 @@ pub fn dead(site: &Site) {
         .expect(0)
         .says("member/cp3 removed");
     assert!(site.node("cp3").is_null());
-    site.evacuate("cp2 --reboot --yes")
-        .expect(0)
-        .says("no quorum until this node returns");
+    site.refuses("cp2 --reboot", "no quorum until this node returns");
+    site.evacuate("cp2 --reboot --yes --ignore-preflight-errors=Quorum")
+        .expect(0);
     site.judge("cp3");
     site.power_on("cp3");
     site.rejoin("cp3");
