@@ -179,7 +179,9 @@ impl<'a> Runner<'a> {
         if let (Goal::Replace { note, .. }, Some(link)) = (&goal, self.observation.voter(None)) {
             Store::Etcd(link).delete(permit, note).await;
         }
-        self.verify().await?;
+        self.verify()
+            .await
+            .map_err(|error| self.operation.after_last_step(error))?;
         if matches!(self.operation, Operation::Recover { .. }) && !self.history.steps.is_empty() {
             join_all(self.observation.hosts.values().map(|host| Box::pin(keep_record(host)))).await;
         }

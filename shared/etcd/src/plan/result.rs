@@ -1,8 +1,10 @@
 //! What the status after an operation means for its result.
 
+use upkeep::{Error, hint::run};
+
 use super::{Cluster, Operation};
 use crate::{
-    decide::{EtcdDiagnosis, Verdict},
+    decide::{EtcdDiagnosis, Verdict, own_command},
     facts::Facts,
 };
 
@@ -36,6 +38,17 @@ impl Operation {
         has(&["H1"]) || (self.is_recovery() && (!works || has(&RECOVERED)))
     }
 
+    /// The same restore would begin again, and drop all that was written since the first one.
+    pub(crate) fn after_last_step(&self, error: Error) -> Error {
+        match self {
+            Self::Restore { .. } => error.next_run(run(
+                "the restore is finished, so do not repeat it; to repair the rest",
+                own_command(&["recover"]),
+            )),
+            _ => error,
+        }
+    }
+
     /// A note about that comparison.
     pub(crate) fn unchecked(&self, facts: &Facts, diagnosis: &EtcdDiagnosis) -> Option<String> {
         let note = facts
@@ -44,5 +57,29 @@ impl Operation {
             .map(|why| format!("the data of the members were not compared: {why}"));
         note.or(facts.agreement(diagnosis.rows.len()))
             .filter(|_| self.compares_data() && diagnosis.rows.len() > 1)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use upkeep::Exit;
+    use upkeep_node::images::Pruning;
+
+    use super::*;
+
+    #[test]
+    fn a_finished_restore_leads_to_recover_without_a_source() {
+        let restore = Operation::Restore {
+            from: "etcd.db".to_owned(),
+            powered_off: Vec::new(),
+            etcdutl: None,
+            pruning: Pruning::default(),
+        };
+        let advice: String = restore
+            .after_last_step(Error::new(Exit::Incomplete, "the scheduler does not run"))
+            .advice()
+            .to_string();
+        assert!(advice.contains("do not repeat it"), "{advice}");
+        assert!(advice.ends_with("'kubectl etcd-status recover'"), "{advice}");
     }
 }
