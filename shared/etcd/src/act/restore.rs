@@ -78,9 +78,8 @@ impl Runner<'_> {
     pub(super) async fn restart_kubelets(&self, permit: Permit<'_>, first: &str) -> Result<Option<String>> {
         let cluster: Cluster = self.cluster();
         let mut nodes = self.target(&cluster, first)?.nodes().await?;
-        let is_off = |name: &String| matches!(self.operation, Operation::Restore { powered_off, .. } if powered_off.contains(name));
         nodes.retain(|node| {
-            !is_off(&node.name_any())
+            !self.operation.is_powered_off(&node.name_any())
                 && cluster
                     .control_plane()
                     .all(|own| own.local.kubelet_name() != Some(&node.name_any()))

@@ -205,11 +205,10 @@ impl Runner<'_> {
                 )));
             }
         }
-        // A restore has proved that it reads each of its nodes, and that the others are off.
         let unread: Vec<&String> = cluster
             .addresses
             .keys()
-            .filter(|_| matches!(self.operation, Operation::Recover { .. }))
+            .filter(|name| !self.operation.is_powered_off(name))
             .filter(|name| !self.observation.hosts.contains_key(*name))
             .collect();
         let rest: Result<()> = match unread.is_empty() {

@@ -26,6 +26,11 @@ impl Operation {
         }
     }
 
+    /// Whether the user has confirmed that the machine of this node is off.
+    pub(crate) fn is_powered_off(&self, node: &str) -> bool {
+        matches!(self, Self::Restore { powered_off, .. } if powered_off.iter().any(|name| name == node))
+    }
+
     /// Whether its result includes a comparison of the data.
     pub(crate) fn compares_data(&self) -> bool {
         self.is_recovery() || matches!(self, Self::Defrag(_))
