@@ -79,7 +79,7 @@ impl Runner<'_> {
         let cluster: Cluster = self.cluster();
         let mut nodes = self.target(&cluster, first)?.nodes().await?;
         nodes.retain(|node| {
-            !self.operation.is_powered_off(&node.name_any())
+            !self.powered_off.contains(&node.name_any())
                 && cluster
                     .control_plane()
                     .all(|own| own.local.kubelet_name() != Some(&node.name_any()))

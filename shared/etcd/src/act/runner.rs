@@ -54,6 +54,8 @@ pub(super) struct Runner<'a> {
     pub left: Vec<String>,
     /// The nodes and the broken links that the first lines have shown.
     pub shown: Vec<(String, Fault)>,
+    /// The nodes of `--powered-off`.
+    pub powered_off: Vec<String>,
 }
 
 /// Shows the preview, asks, runs the steps, and verifies the result. Result lines go to the stdout of `ui`.
@@ -103,6 +105,7 @@ impl<'a> Runner<'a> {
             spares: Spares::new(),
             left: Vec::new(),
             shown: Vec::new(),
+            powered_off: Vec::new(),
         }
     }
 
@@ -135,6 +138,7 @@ impl<'a> Runner<'a> {
         }
         self.read_databases().await;
         let cluster = self.cluster();
+        self.powered_off = self.operation.powered_off(&cluster);
         // This also shows whether the user may change etcd.
         let notes = match self.observation.voter(None).filter(|_| cluster.has_list) {
             Some(link) => Store::Etcd(link).list().await?,

@@ -208,7 +208,7 @@ impl Runner<'_> {
         let unread: Vec<&String> = cluster
             .addresses
             .keys()
-            .filter(|name| !self.operation.is_powered_off(name))
+            .filter(|name| !self.powered_off.contains(name))
             .filter(|name| !self.observation.hosts.contains_key(*name))
             .collect();
         let rest: Result<()> = match unread.is_empty() {

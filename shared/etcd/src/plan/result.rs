@@ -26,9 +26,16 @@ impl Operation {
         }
     }
 
-    /// Whether the user has confirmed that the machine of this node is off.
-    pub(crate) fn is_powered_off(&self, node: &str) -> bool {
-        matches!(self, Self::Restore { powered_off, .. } if powered_off.iter().any(|name| name == node))
+    /// The nodes whose machines are off, as the user has confirmed. Ask before a restore, which drops the old IDs.
+    pub(crate) fn powered_off(&self, cluster: &Cluster) -> Vec<String> {
+        let Self::Restore { powered_off, .. } = self else {
+            return Vec::new();
+        };
+        let node = |word: &String| match cluster.find(word) {
+            Ok(peer) => peer.node.as_ref().unwrap_or(&peer.name).clone(),
+            Err(_) => word.clone(),
+        };
+        powered_off.iter().map(node).collect()
     }
 
     /// Whether its result includes a comparison of the data.
@@ -71,16 +78,42 @@ mod tests {
     use upkeep_node::images::Pruning;
 
     use super::*;
+    use crate::{Id, Member, plan::cluster::Peer};
+
+    fn restore(powered_off: &[&str]) -> Operation {
+        Operation::Restore {
+            from: "etcd.db".to_owned(),
+            powered_off: powered_off.iter().map(ToString::to_string).collect(),
+            etcdutl: None,
+            pruning: Pruning::default(),
+        }
+    }
+
+    #[test]
+    fn a_powered_off_member_stands_for_its_node() {
+        let peer = |id: u64, name: &str, node: Option<&str>| Peer {
+            member: Member {
+                id: Id(id),
+                ..Member::default()
+            },
+            name: name.to_owned(),
+            node: node.map(str::to_owned),
+            ..Peer::default()
+        };
+        let cluster = Cluster {
+            members: vec![peer(0x00ab_cdef_0123, "cp2", None), peer(3, "etcd3", Some("cp3"))],
+            ..Cluster::default()
+        };
+        let id: String = cluster.members[0].id().to_string();
+        assert_eq!(
+            restore(&[&id, "etcd3", "cp4"]).powered_off(&cluster),
+            ["cp2", "cp3", "cp4"]
+        );
+    }
 
     #[test]
     fn a_finished_restore_leads_to_recover_without_a_source() {
-        let restore = Operation::Restore {
-            from: "etcd.db".to_owned(),
-            powered_off: Vec::new(),
-            etcdutl: None,
-            pruning: Pruning::default(),
-        };
-        let advice: String = restore
+        let advice: String = restore(&[])
             .after_last_step(Error::new(Exit::Incomplete, "the scheduler does not run"))
             .advice()
             .to_string();
