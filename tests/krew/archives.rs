@@ -15,14 +15,12 @@ use release::{
     sums::{self, Sums},
     workspace::{Plugin, Workspace},
 };
-use tempfile::TempDir;
 
 /// A folder of archives.
 pub struct Archives {
     pub workspace: Workspace,
     pub folder: PathBuf,
     pub sums: Sums,
-    _kept: Option<TempDir>,
 }
 
 /// The platform of this machine.
@@ -44,46 +42,41 @@ pub fn current() -> &'static Archives {
                 workspace: Workspace::here().unwrap(),
                 sums: sums::read(&folder).unwrap(),
                 folder,
-                _kept: None,
             }
         }
-        None => packed(Workspace::here().unwrap(), &[host()], &|plugin| {
-            fs::read(stripped(plugin)).unwrap()
-        }),
+        None => packed("current", Workspace::here().unwrap(), &[host()], &stripped),
     })
 }
 
 /// Archives with what `content` says in place of the programs, for these platforms.
-pub fn packed(workspace: Workspace, platforms: &[Platform], content: &dyn Fn(&Plugin) -> Vec<u8>) -> Archives {
-    let kept = tempfile::tempdir().unwrap();
+pub fn packed(
+    name: &str,
+    workspace: Workspace,
+    platforms: &[Platform],
+    content: &dyn Fn(&Plugin) -> Vec<u8>,
+) -> Archives {
+    // No temporary folder: that of a static would stay after each run.
+    let folder: &Path = &Path::new(env!("CARGO_TARGET_TMPDIR")).join("archives").join(name);
+    let _ = fs::remove_dir_all(folder);
+    fs::create_dir_all(folder).unwrap();
     let licence = Entry {
         name: "LICENSE".to_owned(),
         content: fs::read(workspace.root.join("LICENSE")).unwrap(),
         is_program: false,
     };
-    let program = kept.path().join("program");
+    let program = folder.join("program");
     for plugin in &workspace.plugins {
         fs::write(&program, content(plugin)).unwrap();
         for platform in platforms {
             let papers = vec![licence.clone()];
-            pack(
-                &workspace,
-                plugin,
-                platform,
-                &program,
-                papers,
-                kept.path(),
-                1_700_000_000,
-            )
-            .unwrap();
+            pack(&workspace, plugin, platform, &program, papers, folder, 1_700_000_000).unwrap();
         }
     }
     fs::remove_file(program).unwrap();
     Archives {
-        sums: sums::write(kept.path()).unwrap(),
-        folder: kept.path().to_path_buf(),
+        sums: sums::write(folder).unwrap(),
+        folder: folder.to_owned(),
         workspace,
-        _kept: Some(kept),
     }
 }
 
@@ -99,16 +92,15 @@ pub fn built(plugin: &Plugin) -> PathBuf {
 }
 
 /// The same without what only a debugger reads.
-fn stripped(plugin: &Plugin) -> PathBuf {
-    static FOLDER: OnceLock<TempDir> = OnceLock::new();
-    let folder = FOLDER.get_or_init(|| tempfile::tempdir().unwrap());
+fn stripped(plugin: &Plugin) -> Vec<u8> {
+    let folder = tempfile::tempdir().unwrap();
     let stripped = folder.path().join(&plugin.program);
     let status = Command::new("strip")
         .arg("-o")
         .args([&stripped, &built(plugin)])
         .status();
     assert!(status.unwrap().success());
-    stripped
+    fs::read(stripped).unwrap()
 }
 
 impl Archives {

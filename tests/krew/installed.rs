@@ -64,7 +64,7 @@ fn upgraded_from_an_index() {
         version: "0.0.1".to_owned(),
         ..new.workspace.clone()
     };
-    let old = packed(earlier, &[host()], &|plugin| {
+    let old = packed("old", earlier, &[host()], &|plugin| {
         format!("#!/bin/sh\necho old {}\n", plugin.package).into_bytes()
     });
     let publish = |archives: &crate::archives::Archives, base: &str| {
@@ -107,7 +107,9 @@ fn upgraded_from_an_index() {
 #[test]
 fn archives_of_all_platforms_are_taken() {
     let workspace = Workspace::here().unwrap();
-    let small = packed(workspace, &PLATFORMS, &|plugin| plugin.package.clone().into_bytes());
+    let small = packed("small", workspace, &PLATFORMS, &|plugin| {
+        plugin.package.clone().into_bytes()
+    });
     for archives in [&small, current()] {
         for platform in PLATFORMS {
             let on = [("KREW_OS", platform.os), ("KREW_ARCH", platform.arch)];
@@ -143,7 +145,9 @@ fn archives_of_all_platforms_are_taken() {
 fn an_archive_that_was_changed_is_refused() {
     let (place, archives) = (Place::new(), current());
     let plugin = &archives.workspace.plugins[0];
-    let other = packed(archives.workspace.clone(), &[host()], &|_| b"something else".to_vec());
+    let other = packed("other", archives.workspace.clone(), &[host()], &|_| {
+        b"something else".to_vec()
+    });
     let manifest = archives.write_manifest(plugin, BASE, place.home.path());
     let ran = place.install(&manifest, &other.archive(plugin, &host()));
     assert_ne!(ran.code, Some(0));
