@@ -2,7 +2,6 @@
 
 use std::{
     collections::BTreeSet,
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -170,7 +169,7 @@ impl<'a> Source<'a> {
         self.reading.add(&output);
         if open.contains(&("machine", String::new())) {
             let machine: &str = self.reading.ask("machine", "").unwrap_or_default();
-            self.reading.records = Arc::new(Records::load(self.host.node(), machine));
+            self.reading.records = Records::load(self.host.node(), machine);
         }
         if is_first && slow.is_empty() {
             self.reading.skew = self.reading.now() - Timestamp::now().as_second();

@@ -3,7 +3,6 @@
 use std::{
     cell::RefCell,
     collections::{BTreeMap, BTreeSet},
-    sync::Arc,
 };
 
 use secrecy::{ExposeSecret as _, SecretString};
@@ -47,8 +46,8 @@ pub struct Reading {
     #[serde(skip)]
     pub(super) pace: u32,
     /// Those of its machine. They are loaded when it has answered with its ID.
-    #[serde(skip)]
-    pub(super) records: Arc<Records>,
+    #[serde(default)]
+    pub(super) records: Records,
     /// The values that were hidden in its settings.
     #[serde(skip)]
     secrets: Vec<SecretString>,

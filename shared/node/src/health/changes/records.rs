@@ -204,7 +204,7 @@ impl Inventory {
 impl Reading {
     /// `None`: the ID of its machine has not been asked for yet.
     pub(in crate::health) fn records(&self) -> Option<&Records> {
-        (self.ask("machine", "").is_some() || self.has_missed("machine")).then_some(&*self.records)
+        (self.ask("machine", "").is_some() || self.has_missed("machine")).then_some(&self.records)
     }
 
     /// All its records, the latest first.
