@@ -35,6 +35,12 @@ pub struct Overviews {
     mistakes: Mutex<Vec<String>>,
 }
 
+/// upkeep stops at its time limit, which a very slow node exceeds. Its last line then waits longer.
+pub fn longer_run(ran: &Ran) -> Option<&str> {
+    let last: &str = ran.stdout.lines().last()?.trim();
+    (ran.code == Some(4) && last.starts_with("kubectl upkeep --sudo --timeout=")).then_some(last)
+}
+
 impl Site {
     /// It keeps the saved addresses apart, because some drills test the other plugins without them.
     pub fn use_state_of_upkeep(&self, command: &mut Command) {
@@ -81,7 +87,10 @@ impl Site {
                 .is_some_and(|first| first.contains(cause))
         };
         let overview: Ran = loop {
-            let ran: Ran = self.upkeep(LINE);
+            let mut ran: Ran = self.upkeep(LINE);
+            if let Some(longer) = longer_run(&ran) {
+                ran = self.upkeep(longer.trim_start_matches("kubectl "));
+            }
             let limit: Duration = if ran.stdout.contains("\nstarting ") {
                 STARTING
             } else {

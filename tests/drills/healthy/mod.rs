@@ -6,7 +6,7 @@ use std::env;
 
 use testsupport::{Live, Ran};
 
-use crate::site::Site;
+use crate::{overview::longer_run, site::Site};
 
 /// The checks of the judge which show that a difference is harmless. After a boot, pods without a sandbox stay Ready until
 /// the kubelet reports again, so `workloads` comes after the start of new pods.
@@ -185,10 +185,8 @@ fn false_alarms(site: &Site, difference: &Difference) -> Vec<String> {
     let mut alarms: Vec<String> = Vec::new();
     for line in lines {
         let mut ran: Ran = site.run(line);
-        // upkeep stops at its time limit, which a very slow node exceeds. Its last line then waits longer.
-        let last: String = ran.stdout.lines().last().unwrap_or_default().trim().to_owned();
-        if ran.code == Some(4) && last.starts_with("kubectl upkeep --sudo --timeout=") {
-            ran = site.paste(&last);
+        if let Some(longer) = longer_run(&ran) {
+            ran = site.paste(longer);
         }
         let alarm: Option<String> =
             finding(&ran).or((ran.code != Some(0)).then(|| format!("exit code {:?}", ran.code)));
