@@ -80,7 +80,9 @@ fn the_files_of_kubeadm_and_k3s_lose_only_their_comments() {
         let recorded: Value = serde_json::from_slice(&std::fs::read(file.unwrap().path()).unwrap()).unwrap();
         for (question, answer) in recorded[0]["answers"].as_object().unwrap() {
             let content = answer.as_str().unwrap().split_once('\n');
-            if let Some((_, content)) = content.filter(|_| question.starts_with("file ")) {
+            // A list of hosts has no keys, so a reading does not conceal it.
+            let has_settings: bool = question.starts_with("file ") && question != "file /etc/hosts";
+            if let Some((_, content)) = content.filter(|_| has_settings) {
                 let lines = conceal(content).text;
                 let changed = lines.lines().zip(content.lines()).filter(|(new, old)| new != old);
                 hidden.extend(
