@@ -201,7 +201,11 @@ impl Site {
     }
 }
 
+/// The log of the runtime still has the error of another pod, whose cause has ended.
 fn few_pods(site: &Site) {
+    site.sh("w1", "mv /opt/cni/bin/loopback /root");
+    assert!(!site.works_within(5));
+    site.sh("w1", "mv /root/loopback /opt/cni/bin");
     site.sh(
         "w1",
         "echo 'maxPods: 2' >>/var/lib/kubelet/config.yaml; systemctl restart kubelet",

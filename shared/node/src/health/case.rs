@@ -64,6 +64,19 @@ impl<'a> Case<'a> {
         }
     }
 
+    /// The same, with the error of the pod that has not started, and without the log, which is also about other pods.
+    pub fn of_failed_pod(&self) -> Option<Self> {
+        let said: &String = self
+            .symptom
+            .said
+            .as_ref()
+            .filter(|_| self.symptom.link == Link::PodNetwork)?;
+        Some(Self {
+            errors: OnceCell::from(vec![said.clone()]),
+            ..self.about(self.component)
+        })
+    }
+
     /// The latest first. The log of a unit that a person has stopped explains nothing.
     pub fn errors(&self) -> &[String] {
         self.errors.get_or_init(|| {

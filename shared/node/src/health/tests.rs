@@ -265,6 +265,30 @@ fn a_new_manifest_is_no_guess_for_the_pod_network() {
 }
 
 #[test]
+fn the_error_of_the_test_pod_counts_before_those_of_other_pods() {
+    let node: Recorded =
+        Recorded::open("lost-plugin-with-record").replace(&format!("file {CONFIG}"), "\nkind:", "\nmaxPods: 2\nkind:");
+    for (failure, cause) in [
+        (
+            "Node didn't have enough resource: pods, requested: 1, used: 2, capacity: 2",
+            "has maxPods: 2",
+        ),
+        (
+            "its temporary pod has not started",
+            "/opt/cni/bin/loopback does not exist",
+        ),
+    ] {
+        let view = View {
+            pod_failure: Some(failure.to_owned()),
+            tests_pod: true,
+            ..View::default()
+        };
+        let fault: Fault = NodeDiagnosis::of(&node.own, &node.others, &view).fault.unwrap();
+        assert!(fault.summary.contains(cause), "{fault:?}");
+    }
+}
+
+#[test]
 fn a_node_without_curl_is_not_healthy() {
     let diagnosis: NodeDiagnosis = Recorded::open("control-plane").set("program curl", "").diagnose();
     assert!(diagnosis.unread.unwrap().contains("curl"));

@@ -153,8 +153,12 @@ impl Cause {
     }
 }
 
+/// Other pods can have failed for another reason, or as an effect, so the error of the pod at hand counts first.
 pub fn first(case: &Case<'_>) -> Option<Cause> {
-    RULES.iter().find_map(|rule| rule(case))
+    let explain = |case: &Case<'_>| RULES.iter().find_map(|rule| rule(case));
+    case.of_failed_pod()
+        .and_then(|own| explain(&own))
+        .or_else(|| explain(case))
 }
 
 /// An error of Go ends with its cause, so the middle is left out.

@@ -53,7 +53,8 @@ pub struct Record {
 impl Record {
     /// In seconds.
     pub fn age(&self, node: &Reading) -> u64 {
-        u64::try_from(node.now() - node.skew - self.last.as_second()).unwrap_or_default()
+        let now: i64 = node.now().saturating_sub(node.skew);
+        u64::try_from(now.saturating_sub(self.last.as_second())).unwrap_or_default()
     }
 
     /// `None`: the record lacks the file.
