@@ -11,7 +11,8 @@ declare -A programs=([calico]=calico-node [flannel]=flanneld [flannel_nft]=flann
 
 put() { install -D "$1" "$root$2"; }
 
-libraries() { { ldd "$@" 2>/dev/null || true; } | grep -oE '\s/[^ ]*' | sort -u | xargs cp -Lu --parents -t "$root"; }
+# Only the cache of the loader finds a library outside of the usual folders, such as one of a newer GCC.
+libraries() { { ldd "$@" 2>/dev/null || true; } | grep -oE '\s/[^ ]*' | sort -u | xargs cp -Lu --parents -t "$root" /etc/ld.so.cache; }
 
 tools() {
 	local name
