@@ -158,6 +158,7 @@ pub fn move_to_cilium(site: &Site) {
     site.run(&line)
         .expect(4)
         .says("connections: no difference")
-        .says(HELM_IS_LEFT);
+        .says(HELM_IS_LEFT)
+        .says_nothing_of("no longer enforced");
     assert_moved(site);
 }

@@ -131,9 +131,15 @@ pub fn assert_moved(site: &Site) {
         "kubectl get crds,clusterroles,daemonsets,serviceaccounts,jobs,ciliumnodeconfigs,nodes -A --show-labels",
     );
     assert!(
-        !["calico", "flannel", "kubectl-upkeep", "SchedulingDisabled"]
-            .iter()
-            .any(|part| objects.contains(part)),
+        ![
+            "calico",
+            "flannel",
+            "kubectl-upkeep-",
+            "kubectl-cni-purge",
+            "SchedulingDisabled"
+        ]
+        .iter()
+        .any(|part| objects.contains(part)),
         "{objects}"
     );
     wait_requests(site);

@@ -31,7 +31,7 @@ use crate::{
         },
         uninstall::{Departure, refusals, shared_agents},
     },
-    facts::{Installation, Machine, Object, Objects},
+    facts::{Installation, Machine, Object, Objects, Policies},
     gather,
     render::purge::nodes,
 };
@@ -155,7 +155,11 @@ impl<'a> Installed<'a> {
         let mut preview = Uninstall {
             outage: self.departure.is_outage(),
             successors: self.departure.successors().into_iter().map(str::to_owned).collect(),
-            network_policies: self.installation.network_policies.clone(),
+            network_policies: match self.cli.removal.replace_with {
+                // The move has shown that Cilium enforces them.
+                Some(_) => Policies::default(),
+                None => self.installation.network_policies.clone(),
+            },
             agents: self.agents().map(|object| object.reference.to_string()).collect(),
             cordoned: roll.cordoned().await?,
             ..Uninstall::default()

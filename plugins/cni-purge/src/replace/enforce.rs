@@ -227,6 +227,7 @@ mod tests {
     fn released_paths_open_whole() {
         assert_opens("format-4");
         assert_opens("format-5");
+        assert_opens("format-6");
     }
 
     fn assert_opens(format: &str) {

@@ -76,6 +76,7 @@ mod tests {
         assert_same_marks("format-3");
         assert_same_marks("format-4");
         assert_same_marks("format-5");
+        assert_same_marks("format-6");
     }
 
     fn assert_same_marks(format: &str) {
