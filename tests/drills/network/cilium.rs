@@ -130,18 +130,14 @@ pub fn assert_moved(site: &Site) {
     let objects = site.admin(
         "kubectl get crds,clusterroles,daemonsets,serviceaccounts,jobs,ciliumnodeconfigs,nodes -A --show-labels",
     );
-    assert!(
-        ![
-            "calico",
-            "flannel",
-            "kubectl-upkeep-",
-            "kubectl-cni-purge",
-            "SchedulingDisabled"
-        ]
-        .iter()
-        .any(|part| objects.contains(part)),
-        "{objects}"
-    );
+    // The drill itself has applied the roles of the plugins.
+    let is_left = |line: &&str| {
+        !line.starts_with("clusterrole.rbac.authorization.k8s.io/kubectl-")
+            && ["calico", "flannel", "kubectl-", "SchedulingDisabled"]
+                .iter()
+                .any(|part| line.contains(part))
+    };
+    assert_eq!(Vec::from_iter(objects.lines().filter(is_left)), [""; 0]);
     wait_requests(site);
 
     site.purge("doctor --probe").expect(0);
