@@ -156,9 +156,9 @@ impl<'a> Installed<'a> {
             outage: self.departure.is_outage(),
             successors: self.departure.successors().into_iter().map(str::to_owned).collect(),
             network_policies: match self.cli.removal.replace_with {
-                // The move has shown that Cilium enforces them.
-                Some(_) => Policies::default(),
-                None => self.installation.network_policies.clone(),
+                // The move has compared what they allow with Cilium, or has warned that it could not.
+                Some(_) if !self.cli.removal.ignores("Paths") => Policies::default(),
+                _ => self.installation.network_policies.clone(),
             },
             agents: self.agents().map(|object| object.reference.to_string()).collect(),
             cordoned: roll.cordoned().await?,
